@@ -108,8 +108,6 @@ final class NodeInspector implements Inspector {
 			found.forEach((matches) -> counts.merge(type, matches.count(), Integer::sum));
 			found.stream()
 				.flatMap((matches) -> matches.first().stream())
-				// A leader of an earlier release leaves nothing out.
-				.filter((summary) -> query.covers(summary.name()))
 				.sorted(query.order())
 				.limit(query.limit())
 				.map((summary) -> summary(type, summary))

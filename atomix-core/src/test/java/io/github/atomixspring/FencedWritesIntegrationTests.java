@@ -103,16 +103,6 @@ class FencedWritesIntegrationTests {
 		}
 	}
 
-	@Test
-	void withAHeldLevelTheInstanceChecksAndTheLogSaysSo() {
-		try (LogWatch log = new LogWatch();
-				AtomixReplica replica = replica().maxFeatureLevel(FeatureLevel.FENCED_WRITES - 1).build()) {
-			replica.start();
-			assertWritesEndWithTheLock(replica, "a");
-			assertThat(log.warnings()).anyMatch((line) -> line.contains("atomix.cluster.max-feature-level"));
-		}
-	}
-
 	private static void assertWritesEndWithTheLock(Atomix node, String name) {
 		DistributedLong visits = node.atomicLong("visits");
 		DistributedLock lock = node.lock(name);

@@ -54,28 +54,6 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	}
 
 	/**
-	 * Creates the status of a node of a cluster with one partition.
-	 * @param cluster the name of the cluster
-	 * @param clusterId the id of the cluster, or null
-	 * @param node the id of the node
-	 * @param state the state of its Raft server
-	 * @param problem what is wrong and what to do, or null
-	 * @param role its Raft role
-	 * @param leader the node id of the leader, or null
-	 * @param lastIndex the index of the last log entry
-	 * @param commitIndex the index of the last committed entry
-	 * @param appliedIndex the index of the last applied entry
-	 * @param snapshotIndex the index of the last snapshot, or -1
-	 * @param digest the last computed digest of the state, or null
-	 */
-	public NodeStatus(String cluster, @Nullable String clusterId, String node, NodeState state,
-			@Nullable String problem, Role role, @Nullable String leader, long term, long lastIndex, long commitIndex,
-			long appliedIndex, long snapshotIndex, @Nullable StateDigest digest, List<Member> members) {
-		this(cluster, clusterId, node, state, problem, members, List.of(new PartitionStatus(0, role, leader, term,
-				lastIndex, commitIndex, appliedIndex, snapshotIndex, digest)), null, null);
-	}
-
-	/**
 	 * Creates the status of a node.
 	 * @param cluster the name of the cluster
 	 * @param clusterId the id of the cluster, or null

@@ -35,8 +35,8 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of a {@link CacheMap}. While the cluster has members of an earlier release,
- * they are ordinary commands of a map, and a full cache refuses them instead of evicting.
+ * The writes of a {@link CacheMap}. Below {@link FeatureLevel#CACHE_WRITES}, they are
+ * ordinary commands of a map, and a full cache refuses them instead of evicting.
  */
 record CacheCalls(OperationChannel operations, Encoding<byte[]> values) {
 

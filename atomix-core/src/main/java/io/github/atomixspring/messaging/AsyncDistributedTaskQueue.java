@@ -45,9 +45,7 @@ public interface AsyncDistributedTaskQueue<T> {
 	 * a rollback, it fails with a {@link java.util.concurrent.CancellationException}. In
 	 * a reactive transaction, it completes without waiting for the commit
 	 */
-	default CompletableFuture<Void> submit(T task, TaskOptions options) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support task options");
-	}
+	CompletableFuture<Void> submit(T task, TaskOptions options);
 
 	/**
 	 * See {@link DistributedTaskQueue#submitIfAbsent}. In a transaction, it blocks while
@@ -55,42 +53,32 @@ public interface AsyncDistributedTaskQueue<T> {
 	 * @return a future that completes when that of {@link #submit(Object, TaskOptions)}
 	 * would
 	 */
-	default CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options);
 
 	/**
 	 * See {@link DistributedTaskQueue#inOrder}. Calls keep their order without waiting
 	 * for each other, but one that fails does not stop those after it.
 	 */
-	default AsyncTaskSubmitter<T> inOrder(String orderingKey) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support ordering keys");
-	}
+	AsyncTaskSubmitter<T> inOrder(String orderingKey);
 
 	/**
 	 * See {@link DistributedTaskQueue#cancel(String)}.
 	 * @param key the key of the task
 	 * @return whether the call was in time
 	 */
-	default CompletableFuture<Boolean> cancel(String key) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	CompletableFuture<Boolean> cancel(String key);
 
 	/**
 	 * See {@link DistributedTaskQueue#cancelAfterCommit(String)}.
 	 * @param key the key of the task
 	 * @return a future as for {@link #submit(Object, TaskOptions)}
 	 */
-	default CompletableFuture<Void> cancelAfterCommit(String key) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	CompletableFuture<Void> cancelAfterCommit(String key);
 
 	/**
 	 * See {@link DistributedTaskQueue#immediately()}.
 	 */
-	default AsyncDistributedTaskQueue<T> immediately() {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support immediate calls");
-	}
+	AsyncDistributedTaskQueue<T> immediately();
 
 	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object)}. Ending the future early
@@ -126,10 +114,7 @@ public interface AsyncDistributedTaskQueue<T> {
 	/**
 	 * See {@link DistributedTaskQueue#consume(ConsumerOptions, int, TaskHandler)}.
 	 */
-	default CompletableFuture<Registration> consume(ConsumerOptions options, int clusterConcurrency,
-			TaskHandler<T> handler) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support a cluster concurrency");
-	}
+	CompletableFuture<Registration> consume(ConsumerOptions options, int clusterConcurrency, TaskHandler<T> handler);
 
 	/**
 	 * See {@link DistributedTaskQueue#statistics()}.

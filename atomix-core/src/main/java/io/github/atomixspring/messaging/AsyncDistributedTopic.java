@@ -66,8 +66,6 @@ public interface AsyncDistributedTopic<T> {
 	 * @param listener the listener, which must not wait for a message of this topic
 	 * @return the subscription
 	 */
-	default CompletableFuture<LeasedSubscription> subscribeLeased(TopicListener<T> listener) {
-		throw new UnsupportedOperationException("subscribeLeased");
-	}
+	CompletableFuture<LeasedSubscription> subscribeLeased(TopicListener<T> listener);
 
 }

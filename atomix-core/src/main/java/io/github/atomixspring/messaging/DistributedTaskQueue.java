@@ -100,12 +100,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * its capacity; the task was not submitted
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
 	 * was lost: the task may have been submitted
-	 * @throws io.github.atomixspring.primitive.CommandRejectedException if the task has a
-	 * delay or a key, and the cluster has not reached feature level 4
 	 */
-	default void submit(T task, TaskOptions options) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support task options");
-	}
+	void submit(T task, TaskOptions options);
 
 	/**
 	 * Submits a task unless the queue has a pending, delayed, running or dead task with
@@ -116,15 +112,13 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * is unavailable. If it returns false, nothing is submitted, even if the other task
 	 * ends before your commit. If two transactions overlap, both can get true, and the
 	 * later task is dropped if the key is taken by then. What {@link #inOrder} says about
-	 * the outbox and the feature level applies here too.
+	 * the outbox applies here too.
 	 * @param options when and how to submit it, {@linkplain TaskOptions#withKey with a
 	 * key}
 	 * @return false if the task was not submitted because its key is taken
 	 * @throws IllegalArgumentException if the options have no key
 	 */
-	default boolean submitIfAbsent(T task, TaskOptions options) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	boolean submitIfAbsent(T task, TaskOptions options);
 
 	/**
 	 * Returns a submitter whose tasks run one at a time and in the order of their
@@ -154,23 +148,14 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * the queue's rows forwarded. If that is impossible, it throws a
 	 * {@code LimitExceededException} for a full queue, or else an
 	 * {@code UnavailableException}.
-	 * <p>
-	 * Below feature level 5, submitting throws a {@code CommandRejectedException}, also
-	 * in a transaction. An instance that has not reached the cluster since its start does
-	 * not know the level, so even a call in a transaction waits for the cluster then.
 	 * @param orderingKey for example the id of a customer, of at most 256 characters
 	 */
-	default TaskSubmitter<T> inOrder(String orderingKey) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support ordering keys");
-	}
+	TaskSubmitter<T> inOrder(String orderingKey);
 
 	/**
 	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a
 	 * retry or dead, it is removed. If a consumer has it, that consumer is not
 	 * interrupted, but the task is not retried. This takes effect at once.
-	 * <p>
-	 * While the cluster is below feature level 4, this method throws a
-	 * {@code CommandRejectedException}.
 	 * @param key the key of the task
 	 * @return true if the call was in time, so that the task has never been delivered and
 	 * never will be. False if it has been delivered before, or if there is no such task
@@ -179,9 +164,7 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
 	 * was lost: the task may have been canceled
 	 */
-	default boolean cancel(String key) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	boolean cancel(String key);
 
 	/**
 	 * {@linkplain #cancel(String) Cancels} a task after the commit of the calling
@@ -190,9 +173,7 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * {@link TaskOptions#afterCommit()} does.
 	 * @param key the key of the task
 	 */
-	default void cancelAfterCommit(String key) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
-	}
+	void cancelAfterCommit(String key);
 
 	/**
 	 * Returns a view of this queue whose calls take effect at once, even in a transaction
@@ -202,9 +183,7 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * {@link TaskOptions#afterCommit()} and {@link #cancelAfterCommit} still wait for the
 	 * commit.
 	 */
-	default DistributedTaskQueue<T> immediately() {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support immediate calls");
-	}
+	DistributedTaskQueue<T> immediately();
 
 	/**
 	 * Submits a task and waits indefinitely until it is done.
@@ -260,12 +239,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * until its session ends.
 	 * @param clusterConcurrency the limit, or 0 for none
 	 * @return see {@link #consume(ConsumerOptions, TaskHandler)}
-	 * @throws io.github.atomixspring.primitive.CommandRejectedException if there is a
-	 * limit, and the cluster has not reached feature level 5
 	 */
-	default Registration consume(ConsumerOptions options, int clusterConcurrency, TaskHandler<T> handler) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not support a cluster concurrency");
-	}
+	Registration consume(ConsumerOptions options, int clusterConcurrency, TaskHandler<T> handler);
 
 	/**
 	 * Counts the tasks, except for the delayed and dead ones. Prefer

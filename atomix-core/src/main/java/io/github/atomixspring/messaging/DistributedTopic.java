@@ -100,9 +100,7 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * @param listener the listener, which must not wait for a message of this topic
 	 * @return the subscription
 	 */
-	default LeasedSubscription subscribeLeased(TopicListener<T> listener) {
-		throw new UnsupportedOperationException("subscribeLeased");
-	}
+	LeasedSubscription subscribeLeased(TopicListener<T> listener);
 
 	/**
 	 * Returns the async API.

@@ -41,19 +41,15 @@ public interface Task<T> {
 
 	/**
 	 * Returns the {@linkplain TaskOptions#withKey key} of the task.
-	 * @return the key, or null if it has none or the cluster is below feature level 5
+	 * @return the key, or null if it has none
 	 */
-	default @Nullable String key() {
-		return null;
-	}
+	@Nullable String key();
 
 	/**
 	 * Returns the {@linkplain DistributedTaskQueue#inOrder ordering key} of the task, or
 	 * null if it has none.
 	 */
-	default @Nullable String orderingKey() {
-		return null;
-	}
+	@Nullable String orderingKey();
 
 	/**
 	 * Returns the payload of the task.
@@ -108,25 +104,19 @@ public interface Task<T> {
 
 	/**
 	 * Reports that the task has failed, and has it delivered again after a pause. During
-	 * the pause the cluster keeps the task, and this consumer is free for others. Below
-	 * feature level 4, this logs a warning and acts like {@link #fail()}.
+	 * the pause the cluster keeps the task, and this consumer is free for others.
 	 * @param pause the least time before the next delivery
 	 * @param failure the reason, which operators can see
 	 * @return as for {@link #complete()}
 	 */
-	default CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
-		return fail();
-	}
+	CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure);
 
 	/**
 	 * Reports that the task has failed for good. It stays in the dead-letter queue until
-	 * an {@linkplain TaskQueueAdmin operator} retries or deletes it. Below feature level
-	 * 4, this logs a warning and acts like {@link #fail()}.
+	 * an {@linkplain TaskQueueAdmin operator} retries or deletes it.
 	 * @param failure the reason, which operators can see
 	 * @return as for {@link #complete()}
 	 */
-	default CompletableFuture<Boolean> deadLetter(Throwable failure) {
-		return fail();
-	}
+	CompletableFuture<Boolean> deadLetter(Throwable failure);
 
 }

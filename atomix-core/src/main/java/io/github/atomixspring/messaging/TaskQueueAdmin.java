@@ -96,111 +96,69 @@ public interface TaskQueueAdmin {
 	 * @return how many tasks it had. Fails with an {@link IllegalStateException} if the
 	 * queue has a consumer
 	 */
-	default CompletableFuture<Long> forget(String queue) {
-		return unsupported("forget queues");
-	}
+	CompletableFuture<Long> forget(String queue);
 
 	/**
 	 * Stops the delivery of tasks in the whole cluster, until {@link #resume} is called.
 	 * Running tasks go on, and tasks can still be submitted. The pause is stored like a
 	 * task, even if the queue is empty or does not exist yet.
-	 * @return fails with a {@code CommandRejectedException} below feature level 5
 	 */
-	default CompletableFuture<Void> pause(String queue) {
-		return unsupported("pause queues");
-	}
+	CompletableFuture<Void> pause(String queue);
 
 	/**
 	 * Ends the {@linkplain #pause pause} of a queue, if it has one.
 	 */
-	default CompletableFuture<Void> resume(String queue) {
-		return unsupported("resume queues");
-	}
+	CompletableFuture<Void> resume(String queue);
 
 	/**
 	 * Like {@link #queue}, and also tells what keeps tasks from running.
 	 */
-	default CompletableFuture<TaskQueueStatus> status(String queue) {
-		return queue(queue).thenApply(TaskQueueAdmin::unrestricted);
-	}
+	CompletableFuture<TaskQueueStatus> status(String queue);
 
 	/**
 	 * Returns the {@link #status} of all queues, sorted by name.
 	 */
-	default CompletableFuture<List<TaskQueueStatus>> statuses() {
-		return queues().thenApply((queues) -> queues.stream().map(TaskQueueAdmin::unrestricted).toList());
-	}
+	CompletableFuture<List<TaskQueueStatus>> statuses();
 
 	/**
 	 * Counts the tasks of a queue that are being retried.
-	 * @return the numbers, which are zero if a member of a release from before feature
-	 * level 6 answers
 	 */
-	default CompletableFuture<TaskRetryCounts> retries(String queue) {
-		return CompletableFuture.completedFuture(new TaskRetryCounts(0, 0));
-	}
-
-	private static TaskQueueStatus unrestricted(TaskQueueSummary summary) {
-		return new TaskQueueStatus(summary, false, 0, 0);
-	}
+	CompletableFuture<TaskRetryCounts> retries(String queue);
 
 	/**
 	 * Finds the pending, delayed, running or dead task that has a
 	 * {@linkplain TaskOptions#withKey key}. It does not look into the outbox.
-	 * @return fails with a {@code CommandRejectedException} if the leader runs a release
-	 * from before feature level 5
 	 */
-	default CompletableFuture<Optional<TaskDetails>> find(String queue, String key) {
-		return unsupported("find tasks");
-	}
+	CompletableFuture<Optional<TaskDetails>> find(String queue, String key);
 
 	/**
 	 * Like {@link #find}, by the {@linkplain Task#id() id} that the log prints. It looks
 	 * at each task of the queue.
-	 * @return empty if there is no such task, or if the leader runs a release without
-	 * this method
+	 * @return empty if there is no such task
 	 */
-	default CompletableFuture<Optional<TaskDetails>> findById(String queue, long id) {
-		return unsupported("find tasks");
-	}
+	CompletableFuture<Optional<TaskDetails>> findById(String queue, long id);
 
 	/**
 	 * Finds what became of the tasks that had a {@linkplain TaskOptions#withKey key}.
 	 * @return up to 100 records, with the newest first. A cluster keeps none below
 	 * feature level 9
 	 */
-	default CompletableFuture<List<FinishedTask>> findFinished(String queue, String key) {
-		return CompletableFuture.completedFuture(List.of());
-	}
+	CompletableFuture<List<FinishedTask>> findFinished(String queue, String key);
 
 	/**
 	 * Like {@link #findFinished}, by the {@linkplain Task#id() id} that the log prints.
 	 */
-	default CompletableFuture<Optional<FinishedTask>> findFinishedById(String queue, long id) {
-		return CompletableFuture.completedFuture(Optional.empty());
-	}
+	CompletableFuture<Optional<FinishedTask>> findFinishedById(String queue, long id);
 
 	/**
 	 * Like {@link #tasks}, with the ordering key of each task.
 	 */
-	default CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {
-		return tasks(queue, state, offset, limit)
-			.thenApply((tasks) -> tasks.stream().map((task) -> new TaskDetails(task, state, null)).toList());
-	}
+	CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit);
 
 	/**
 	 * Like {@link #details}, for the tasks that are {@linkplain #retries being retried}.
 	 * They come in the order in which they were submitted.
-	 * @return fails with a {@code CommandRejectedException} if the leader runs a release
-	 * without this method
 	 */
-	default CompletableFuture<List<TaskDetails>> retrying(String queue, int offset, int limit) {
-		return unsupported("list the tasks that are being retried");
-	}
-
-	private <T> CompletableFuture<T> unsupported(String action) {
-		return CompletableFuture
-			.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot " + action));
-	}
+	CompletableFuture<List<TaskDetails>> retrying(String queue, int offset, int limit);
 
 }

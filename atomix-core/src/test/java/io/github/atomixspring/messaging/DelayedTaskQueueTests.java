@@ -22,19 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.task.TaskDelivery;
-import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -43,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 class DelayedTaskQueueTests {
 
-	private final FakeCluster cluster = new FakeCluster(FeatureLevel.DELAYED_TASKS - 1);
+	private final FakeCluster cluster = new FakeCluster();
 
 	private final FakeSession session = this.cluster.connect("n1");
 
@@ -58,7 +53,6 @@ class DelayedTaskQueueTests {
 
 	@Test
 	void tasksComeInTheOrderOfTheirTimesUnlessTheyAreReplacedOrCanceled() {
-		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
 		this.queue.consume((task) -> this.delivered.add(task.value()));
 		this.queue.submit("replaced", TaskOptions.after(Duration.ofMinutes(1)).withKey("a"));
 		this.queue.submit("at", TaskOptions.at(Instant.now().plus(Duration.ofMinutes(30))).withKey("a"));
@@ -75,7 +69,6 @@ class DelayedTaskQueueTests {
 
 	@Test
 	void failedTaskComesAgainAfterItsPauseAndThenStaysDead() {
-		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
 		this.queue.consume((task) -> {
 			this.delivered.add(task.value() + task.deliveryCount());
 			if (task.deliveryCount() == 1) {
@@ -96,7 +89,6 @@ class DelayedTaskQueueTests {
 
 	@Test
 	void failingTaskDoesNotOccupyTheConsumerDuringItsPause() {
-		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
 		this.queue.consume((task) -> {
 			if (task.value().equals("failing")) {
 				task.fail();
@@ -111,10 +103,8 @@ class DelayedTaskQueueTests {
 		assertThat(this.delivered).containsExactly("healthy");
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.UNTOUCHED_TASKS - 1, FeatureLevel.UNTOUCHED_TASKS })
-	void postponedTaskLosesNoAttemptAndWaitsForThePauseOfItsConsumer(int level) {
-		this.cluster.raise(level);
+	@Test
+	void postponedTaskLosesNoAttemptAndWaitsForThePauseOfItsConsumer() {
 		this.queue.consume((task) -> {
 			this.delivered.add(task.value() + task.deliveryCount());
 			if (this.delivered.size() == 1) {
@@ -125,14 +115,13 @@ class DelayedTaskQueueTests {
 		this.queue.submit("b");
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.delivered).containsExactly("a1");
-		assertThat(this.queue.statistics().running()).isEqualTo((level < FeatureLevel.UNTOUCHED_TASKS) ? 1 : 0);
+		assertThat(this.queue.statistics().running()).isZero();
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(this.delivered).containsExactly("a1", "a1", "b1");
 	}
 
 	@Test
 	void taskThatAClosedConsumerHasNeverSeenLosesNoAttempt() {
-		this.cluster.raise(FeatureLevel.UNTOUCHED_TASKS);
 		FakeSession stopping = this.cluster.connect("n2");
 		Registration first = create(stopping).consume((task) -> this.delivered.add("on the stopping node"));
 		stopping.dropEvents();
@@ -143,25 +132,7 @@ class DelayedTaskQueueTests {
 	}
 
 	@Test
-	void clusterBelowTheLevelExplainsItselfAndLosesNoTask() {
-		assertThatExceptionOfType(CommandRejectedException.class)
-			.isThrownBy(() -> this.queue.submit("a", TaskOptions.after(Duration.ofMinutes(1))))
-			.withMessageContainingAll("'q'", "feature level 4", "Upgrade all members");
-		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.queue.cancel("a"))
-			.withMessageContaining("feature level 4");
-		this.queue.consume((task) -> {
-			this.delivered.add(task.value());
-			task.deadLetter(new IllegalStateException());
-		});
-		this.queue.submit("b", TaskOptions.now());
-		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
-		this.cluster.advance(Duration.ofMinutes(1));
-		assertThat(this.delivered).containsExactly("b", "b");
-	}
-
-	@Test
 	void nodeTellsItsTimeWhenItConnectsToAQueueWithDelayedTasks() {
-		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
 		this.session.resume();
 		assertThat(this.session.submitted()).isEmpty();
 		this.queue.submit("a", TaskOptions.after(Duration.ofMinutes(1)));

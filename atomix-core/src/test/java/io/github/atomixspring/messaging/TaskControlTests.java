@@ -24,7 +24,6 @@ import java.util.Map;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
-import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
@@ -33,9 +32,7 @@ import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.internal.task.TaskHeaders;
 import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -210,27 +207,6 @@ class TaskControlTests {
 			.extracting(Task::key, Task::orderingKey, (task) -> ((TaskDelivery) task).headers(),
 					(task) -> Duration.ofMillis(((TaskDelivery) task).dueAt() - now).toMinutes())
 			.containsExactly(tuple(null, null, Map.of("queue", "q"), 0L), tuple("key", "a", Map.of("queue", "q"), 1L));
-	}
-
-	@Test
-	void eachOptionIsRefusedBelowTheLevel() {
-		FakeCluster older = new FakeCluster(FeatureLevel.TASK_CONTROL - 1);
-		FakeSession node = older.connect("n1");
-		DistributedTaskQueue<String> tasks = open(node, "q");
-		SessionTaskQueueAdmin operator = new SessionTaskQueueAdmin(Sessions.single(node));
-		for (ThrowingCallable call : List.<ThrowingCallable>of(() -> tasks.inOrder("a").submit("a"),
-				() -> tasks.submitIfAbsent("a", KEY), () -> tasks.consume(EXPLICIT, 1, this.received::add),
-				() -> node.await(operator.pause("q")), () -> operator.add("q", List.of()))) {
-			assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(call)
-				.withMessageContainingAll("'q'", "feature level 5");
-		}
-		tasks.submit("plain");
-		assertThat(node.submitted(TaskMessages.Submit.class)).extracting(TaskMessages.Submit::origin)
-			.containsOnlyNulls();
-		older.raise(FeatureLevel.TASK_CONTROL);
-		older.advance(Duration.ofSeconds(5));
-		assertThat(operator.status("q").join())
-			.isEqualTo(new TaskQueueStatus(new TaskQueueSummary("q", 1, 0, 0, 0, 0, 0), false, 0, 0));
 	}
 
 	@Test

@@ -23,14 +23,11 @@ import java.util.List;
 import java.util.Queue;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,10 +68,9 @@ class TaskDeliveryTests {
 		assertThat(this.received).isEmpty();
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.DELAYED_TASKS, FeatureLevel.UNTOUCHED_TASKS, FeatureLevel.EXCUSED_ATTEMPTS })
-	void excusedTaskHasRunButHasUsedNoAttempt(int level) {
-		FakeCluster cluster = new FakeCluster(level);
+	@Test
+	void excusedTaskHasRunButHasUsedNoAttempt() {
+		FakeCluster cluster = new FakeCluster();
 		DistributedTaskQueue<String> queue = open(cluster.connect("n1"));
 		queue.consume(EXPLICIT, this.received::add);
 		queue.submit("charge", TaskOptions.now().withKey("order"));

@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
@@ -41,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TaskFailuresTests {
 
-	private final FakeSession session = new FakeCluster(FeatureLevel.TASK_CONTROL).connect("n1");
+	private final FakeSession session = new FakeCluster().connect("n1");
 
 	private final DistributedTaskQueue<String> queue = Messaging.createTaskQueue(this.session, "q",
 			TaskQueueOptions.of(Codecs.strings()), () -> {

@@ -23,6 +23,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -61,7 +63,9 @@ final class StoredSetAsideTasks implements Stored {
 					(task) -> deliveries.add((TaskDelivery) task));
 		queue.submit("excused");
 		TaskDelivery excused = deliveries.take();
-		await().atMost(RAISE).until(() -> excused.setAside("locked row", CENTURY, true));
+		await().atMost(RAISE)
+			.until(() -> ((SchedulerProvider) other.session()).featureLevel() >= FeatureLevel.SET_ASIDE_TASKS);
+		excused.setAside("locked row", CENTURY, true);
 		queue.submit("limited");
 		deliveries.take().setAside("rate limit", Duration.ofMillis(1), false);
 		TaskDelivery turn = deliveries.take();

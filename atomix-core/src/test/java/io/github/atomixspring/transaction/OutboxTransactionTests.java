@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Placement;
@@ -34,7 +33,6 @@ import io.github.atomixspring.messaging.Messaging;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.CommandRejectedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +48,7 @@ import static org.mockito.Mockito.mock;
 @SuppressWarnings("deprecation")
 class OutboxTransactionTests {
 
-	private final FakeCluster cluster = new FakeCluster(FeatureLevel.OUTBOX - 1);
+	private final FakeCluster cluster = new FakeCluster();
 
 	private final FakeSession session = this.cluster.connect("n1");
 
@@ -80,15 +78,7 @@ class OutboxTransactionTests {
 	}
 
 	@Test
-	void belowTheLevelCallsCanOnlyBeSentSeparately() {
-		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> commit(submission("a")));
-		inTransaction((transaction) -> transaction.sendNow(submission("b")));
-		assertThat(consumeAll()).containsExactly("b");
-	}
-
-	@Test
 	void callsThatDoNotAllFitChangeNothing() {
-		this.cluster.raise(FeatureLevel.OUTBOX);
 		this.queue.submit("old", TaskOptions.now().withKey("a"));
 		assertThatExceptionOfType(AtomixException.class)
 			.isThrownBy(() -> commit(submission("a"), submission("b"), submission("c")))
@@ -98,7 +88,6 @@ class OutboxTransactionTests {
 
 	@Test
 	void fullQueueTakesReplacementsAndWhatACancellationMakesRoomFor() {
-		this.cluster.raise(FeatureLevel.OUTBOX);
 		this.queue.submit("old a", TaskOptions.now().withKey("a"));
 		this.queue.submit("old b", TaskOptions.now().withKey("b"));
 		commit(submission("a"), OutboxCall.cancellation("q", "b"), submission("c"));
@@ -107,7 +96,6 @@ class OutboxTransactionTests {
 
 	@Test
 	void callsForOneKeyNeedRoomForOneTask() {
-		this.cluster.raise(FeatureLevel.OUTBOX);
 		OutboxCall ifAbsent = new OutboxCall("q", "a", new byte[] { 'x' }, 0, 0, null, null, true);
 		commit(submission("b"), submission("a"), submission("a"), ifAbsent);
 		assertThatExceptionOfType(AtomixException.class)

@@ -23,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.Task;
+import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
@@ -90,7 +92,9 @@ class MessagingApplicationTests {
 				MailServer server = context.getBean(MailServer.class);
 				context.getBean(Mails.class).submit();
 				context.getBean(Letters.class).letters.submit("by hand");
-				await().until(() -> server.sent.containsAll(List.of("to anna", "by hand", "dead: to nobody")));
+				await().until(() -> server.sent.containsAll(List.of("to anna", "by hand")));
+				TaskQueueAdmin admin = context.getBean(Atomix.class).taskQueueAdmin();
+				await().until(() -> admin.queue("mails").join().dead() == 1);
 			});
 	}
 
@@ -177,14 +181,9 @@ class MessagingApplicationTests {
 			this.mails.submit("to anna");
 		}
 
-		@TaskListener(queue = "mails", concurrency = "4", maxDeliveries = "5", deadLetters = "dead-mails")
+		@TaskListener(queue = "mails", concurrency = "4", maxAttempts = "5", backoff = "1ms")
 		void send(String mail) {
 			this.server.send(mail);
-		}
-
-		@TaskListener("dead-mails")
-		void bury(Task<String> mail) {
-			this.server.note("dead: " + mail.value());
 		}
 
 	}
@@ -222,7 +221,7 @@ class MessagingApplicationTests {
 					: Decision.RETRY;
 		}
 
-		@TaskListener(queue = "parcels", deadLetters = "dead-parcels", errorHandler = "parcelErrors")
+		@TaskListener(queue = "parcels", errorHandler = "parcelErrors")
 		void send(String parcel) {
 			// ...
 		}
@@ -312,10 +311,6 @@ class MessagingApplicationTests {
 			if (mail.equals("to nobody")) {
 				throw new IllegalArgumentException("expected by the test");
 			}
-			this.sent.add(mail);
-		}
-
-		void note(String mail) {
 			this.sent.add(mail);
 		}
 

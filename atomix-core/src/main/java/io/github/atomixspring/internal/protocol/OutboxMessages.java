@@ -65,10 +65,9 @@ public final class OutboxMessages {
 		}
 
 		/**
-		 * Returns the command that does the same at the lowest feature level.
-		 * @param withOrigin whether to include the headers and the time of the submission
+		 * Returns the command that does the same outside an outbox.
 		 */
-		public Command toCommand(PrimitiveId queue, boolean withOrigin) {
+		public Command toCommand(PrimitiveId queue) {
 			if (this.task == null) {
 				return new TaskMessages.Withdraw(queue, (this.key != null) ? this.key : "");
 			}
@@ -77,10 +76,9 @@ public final class OutboxMessages {
 			}
 			if (this.delay == 0 && this.key == null) {
 				return new TaskMessages.Submit(queue, 0, false, this.task,
-						withOrigin ? new TaskMessages.Origin(this.dueAt, this.headers) : null);
+						new TaskMessages.Origin(this.dueAt, this.headers));
 			}
-			return new TaskMessages.Schedule(queue, this.task, this.delay, this.dueAt, this.key,
-					withOrigin ? this.headers : null);
+			return new TaskMessages.Schedule(queue, this.task, this.delay, this.dueAt, this.key, this.headers);
 		}
 
 	}

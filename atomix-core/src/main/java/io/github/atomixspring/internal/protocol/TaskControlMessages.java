@@ -53,8 +53,7 @@ public final class TaskControlMessages {
 	 * A {@link DeliveryMessages.Consume} that limits the running tasks of the whole queue
 	 * for as long as the consumer is registered.
 	 *
-	 * @param clusterConcurrency the limit, or zero for a consumer that only needs the
-	 * feature level
+	 * @param clusterConcurrency the limit, or zero for none
 	 */
 	@Kind(224)
 	public record ConsumeLimited(PrimitiveId target, long consumer, int parallelism,

@@ -265,6 +265,15 @@ final class KeyCheck {
 	 * @param due whether that note is yet to be sent
 	 */
 	record Finding(long session, KeyTypes types, @Nullable String lost, AtomicBoolean due) {
+
+		/**
+		 * Returns whether the primitive was seen empty, so that all its keys were written
+		 * since then.
+		 */
+		boolean wasEmpty() {
+			return this.types.emptyAtLevel() != 0;
+		}
+
 	}
 
 	private record Part(Encoding<?> encoding, Function<KeyValue, byte[]> bytes) {

@@ -84,8 +84,7 @@ public final class LostKeys {
 			return CompletableFuture.completedFuture(keys);
 		}
 		return check.get(consistency, true).thenCompose((finding) -> {
-			boolean recent = this.operations.session().keyMigrationVersion() == 1
-					|| finding.types().emptyAtLevel() >= FeatureLevel.KEY_MIGRATION;
+			boolean recent = this.operations.session().keyMigrationVersion() == 1 || finding.wasEmpty();
 			List<EncodedKey> used = keys.stream()
 				.map((key) -> (recent && key.sharesFormerBytes()) ? key.withoutMigration() : key)
 				.toList();
@@ -127,7 +126,7 @@ public final class LostKeys {
 
 	private Stream<byte[]> doubts(EncodedKey key, Finding finding) {
 		int emptyAtLevel = finding.types().emptyAtLevel();
-		boolean full = emptyAtLevel >= FeatureLevel.FENCED_WRITES || this.fullIn == finding.session();
+		boolean full = finding.wasEmpty() || this.fullIn == finding.session();
 		return key.lossy()
 			.stream()
 			.filter((lossy) -> emptyAtLevel < FeatureLevel.KEY_TYPES && !(full && lossy.shortened()))

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The limits that this node has configured for a primitive. Where the cluster has others,
- * this tells the cluster as soon as its feature level allows, and logs what holds.
+ * this tells the cluster, and logs what holds.
  */
 final class OwnLimits {
 
@@ -96,20 +96,9 @@ final class OwnLimits {
 					this.primitive, declaration.property(Setting.TIME_TO_LIVE));
 			return null;
 		}
-		if (!Limits.areCompatible(existing, this.create.configuration())) {
-			String remedy = (declaration != null) ? declaration.refused(existing, this.create.configuration())
-					: "Use the existing configuration, or " + Declaration.RENAME;
-			return new ConfigurationMismatchException(AtomixException.unwrap(failure).getMessage() + ". " + remedy);
-		}
-		if (isEmpty()) {
-			report(existing);
-		}
-		else {
-			logger.warn("The {} keeps {} until all members are upgraded. Only then does it get {}", this.primitive,
-					describe(existing), describe(this.chosen));
-			announce();
-		}
-		return null;
+		String remedy = (declaration != null) ? declaration.refused(existing, this.create.configuration())
+				: "Use the existing configuration, or " + Declaration.RENAME;
+		return new ConfigurationMismatchException(AtomixException.unwrap(failure).getMessage() + ". " + remedy);
 	}
 
 	/**

@@ -55,9 +55,7 @@ public final class PrimitiveListing {
 		return session.query(new Query.ListPrimitives(type, true, after), ReadConsistency.LINEARIZABLE)
 			.thenApply(Result.Primitives.class::cast)
 			.thenCompose((page) -> {
-				// If a member of an earlier release has become the leader, it lists all
-				// primitives from the first one again.
-				page.ids().stream().dropWhile((id) -> after != null && id.compareTo(after) <= 0).forEach(found::add);
+				found.addAll(page.ids());
 				return page.more() ? readPages(session, type, found.get(found.size() - 1), found)
 						: CompletableFuture.completedFuture(found);
 			});

@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 public interface PermitSource {
 
 	/**
-	 * Returns whether the cluster knows the command and is reachable. A command that
-	 * waited for the end of an outage could use up permits for a call that has failed.
+	 * Returns whether the cluster is reachable. A command that waited for the end of an
+	 * outage could use up permits for a call that has failed.
 	 */
 	boolean canTakePermits();
 

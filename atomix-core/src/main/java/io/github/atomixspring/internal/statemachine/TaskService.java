@@ -322,7 +322,7 @@ final class TaskService extends Service {
 		if (refusal != null) {
 			return refusal;
 		}
-		forward.calls().forEach((call) -> perform(call.toCommand(id(), true), session, context));
+		forward.calls().forEach((call) -> perform(call.toCommand(id()), session, context));
 		return new Result.Done();
 	}
 

@@ -76,9 +76,8 @@ public interface TaskDelivery {
 	 * cluster keeps all such tasks from holding up the others.
 	 * @param blocker names what the task waits for
 	 * @param hasRun whether to count this delivery as {@link #excuse} does
-	 * @return false if nothing was done, because the feature level is too low
 	 */
-	boolean setAside(String blocker, Duration delay, boolean hasRun);
+	void setAside(String blocker, Duration delay, boolean hasRun);
 
 	/**
 	 * Returns how many earlier deliveries were {@linkplain #excuse excused}.

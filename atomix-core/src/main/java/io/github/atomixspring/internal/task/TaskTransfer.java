@@ -44,8 +44,7 @@ public interface TaskTransfer {
 
 	/**
 	 * Adds tasks in batches of up to a mebibyte, each of which is added whole or not at
-	 * all. A task replaces the one that has its key. An empty list only checks that the
-	 * cluster has the feature level.
+	 * all. A task replaces the one that has its key.
 	 */
 	void add(String queue, List<Item> tasks);
 
@@ -56,7 +55,7 @@ public interface TaskTransfer {
 
 	/**
 	 * Returns the smallest id among the tasks of a queue in any state, or the greatest
-	 * long if it has none. A leader of an earlier release cannot tell, and gives zero.
+	 * long if it has none.
 	 */
 	long oldestId(String queue);
 

@@ -343,11 +343,11 @@ class HeapAdmissionTests {
 	}
 
 	private static Command task(PrimitiveId queue, @Nullable String key, int bytes) {
-		return new Call(key, new byte[bytes], 0, 0, null, null, false).toCommand(queue, true);
+		return new Call(key, new byte[bytes], 0, 0, null, null, false).toCommand(queue);
 	}
 
 	private static Command ordered(String key, int bytes) {
-		return new Call(null, new byte[bytes], 0, 0, key, null, false).toCommand(MAILS, true);
+		return new Call(null, new byte[bytes], 0, 0, key, null, false).toCommand(MAILS);
 	}
 
 	private Command forward(PrimitiveId queue, Call call) {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
@@ -146,8 +147,8 @@ class ClusterHealthMonitorTests {
 		}
 		NodeMetadata metadata = NodeMetadata.create("shop", member.id(), member.id() + "@1", partitions)
 			.with("id", NodeMetadata.Phase.FORMED, THREE);
-		NodeStatus status = new NodeStatus("shop", "id", member.id(), NodeState.RUNNING, null, Role.FOLLOWER, null, 1,
-				1, 1, 1, -1, null, MEMBERS);
+		NodeStatus status = new NodeStatus("shop", "id", member.id(), NodeState.RUNNING, null, MEMBERS,
+				List.of(new PartitionStatus(0, Role.FOLLOWER, null, 1, 1, 1, 1, -1, null)), null, null);
 		return CompletableFuture
 			.completedFuture(NodeDescription.of(metadata, THREE, MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of()));
 	}

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.HeapBudget;
@@ -78,8 +79,8 @@ class ForeignMembersTests {
 		NodeMetadata metadata = NodeMetadata.create("shop", id, id + "@2", 1)
 			.with(new UUID(1, 1).toString(), NodeMetadata.Phase.FORMED,
 					List.of(new PeerInfo(id + "@2", "127.0.0.1:1")));
-		NodeStatus status = new NodeStatus("shop", null, id, NodeState.RUNNING, null, Role.LEADER, id, 1, 1, 1, 1, -1,
-				null, MEMBERS);
+		NodeStatus status = new NodeStatus("shop", null, id, NodeState.RUNNING, null, MEMBERS,
+				List.of(new PartitionStatus(0, Role.LEADER, id, 1, 1, 1, 1, -1, null)), null, null);
 		return NodeDescription.of(metadata, List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of());
 	}
 

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.HeapBudget;
@@ -104,8 +105,8 @@ class PeerLocatorTests {
 
 	private void run(String host, String peer, String addressOfCaller) {
 		String node = PeerInfo.nodeOf(peer);
-		NodeStatus status = new NodeStatus("shop", null, node, NodeState.RUNNING, null, Role.FOLLOWER, null, 1, 1, 1, 1,
-				-1, null, LISTED);
+		NodeStatus status = new NodeStatus("shop", null, node, NodeState.RUNNING, null, LISTED,
+				List.of(new PartitionStatus(0, Role.FOLLOWER, null, 1, 1, 1, 1, -1, null)), null, null);
 		this.running.put(host, NodeDescription.of(NodeMetadata.create("shop", node, peer, 1),
 				List.of(new PeerInfo("a@1", addressOfCaller)), LISTED, status, HeapBudget.UNLIMITED, 1, List.of()));
 	}

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
@@ -193,8 +194,8 @@ class PeerMonitorTests {
 		if (this.stopped.contains(member.id())) {
 			return CompletableFuture.failedFuture(new IllegalStateException("stopped"));
 		}
-		NodeStatus status = new NodeStatus("shop", null, member.id(), NodeState.RUNNING, null, Role.FOLLOWER, null, 1,
-				1, 1, 1, -1, null, MEMBERS);
+		NodeStatus status = new NodeStatus("shop", null, member.id(), NodeState.RUNNING, null, MEMBERS,
+				List.of(new PartitionStatus(0, Role.FOLLOWER, null, 1, 1, 1, 1, -1, null)), null, null);
 		return CompletableFuture
 			.completedFuture(NodeDescription.of(NodeMetadata.create("shop", member.id(), member.id() + "@1", 1),
 					List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of()));

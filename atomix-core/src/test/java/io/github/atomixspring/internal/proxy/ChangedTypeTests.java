@@ -32,7 +32,6 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.collection.Collections;
 import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.map.DistributedMap;
@@ -135,23 +134,15 @@ class ChangedTypeTests {
 
 	@Test
 	void valuesWithoutAMarkAreReadAndComparedWithThoseThatHaveOne() {
-		FakeSession earlier = node();
-		earlier.missMigration();
-		DistributedMap<String, Long> unmarked = Maps.create(earlier, "m",
-				MapOptions.of(Codecs.strings(), Codecs.longs()), NOTHING);
-		unmarked.put("key", 12599L);
-		DistributedMap<String, Object> marked = map(Long.class);
+		map(byte[].class).put("key", Codecs.longs().encode(12599L));
+		FakeSession node = node();
+		DistributedMap<String, Long> marked = Maps.create(node, "m", MapOptions.of(Codecs.strings(), Codecs.longs()),
+				NOTHING);
+		assertThat(marked.get("key")).isEqualTo(12599L);
 		assertThat(marked.containsValue(12599L)).isTrue();
 		assertThat(marked.replace("key", 12599L, 1L)).isTrue();
-		assertThat(unmarked.containsValue(1L)).isTrue();
-		assertThat(unmarked.replace("key", 1L, 2L)).isTrue();
-		assertThat(earlier.submitted(MapMessages.Update.class)).hasSize(2);
-	}
-
-	@Test
-	void nothingIsMarkedWhileAMemberHasAnEarlierRelease() {
-		FakeSession node = new FakeCluster(FeatureLevel.VALUE_FORMATS - 1).connect("node");
-		assertThat(new Encoding<>(Codecs.strings(), "a value", node).encode("17")).containsExactly('1', '7');
+		assertThat(marked.replace("key", 1L, 2L)).isTrue();
+		assertThat(node.submitted(MapMessages.Update.class)).hasSize(2);
 	}
 
 	@Test

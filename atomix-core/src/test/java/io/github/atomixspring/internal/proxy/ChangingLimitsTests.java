@@ -28,7 +28,6 @@ import io.github.atomixspring.collection.Collections;
 import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Setting;
@@ -43,8 +42,6 @@ import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.sync.PermitHandle;
 import io.github.atomixspring.sync.Synchronisers;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -63,7 +60,7 @@ class ChangingLimitsTests {
 	private static final Runnable NOTHING = () -> {
 	};
 
-	private FakeCluster cluster = new FakeCluster();
+	private final FakeCluster cluster = new FakeCluster();
 
 	@Test
 	void raisedCapacityHoldsForAllAlsoIfAnOldInstanceRestarts() {
@@ -122,20 +119,6 @@ class ChangingLimitsTests {
 	}
 
 	@Test
-	void tasksRunWhileAMemberHasAnEarlierReleaseAndTheCapacityFollowsLater() {
-		this.cluster = new FakeCluster(FeatureLevel.CHANGING_LIMITS - 1);
-		assertThat(fill(tasks(node(), TASKS.withCapacity(2)))).isEqualTo(2);
-		DistributedTaskQueue<String> updated = tasks(node(), TASKS.withCapacity(5));
-		List<String> done = new ArrayList<>();
-		updated.consume((task) -> done.add(task.value())).close();
-		assertThat(done).hasSize(2);
-		assertThat(fill(tasks(node(), TASKS))).isEqualTo(2);
-		this.cluster.raise(FeatureLevel.CHANGING_LIMITS);
-		this.cluster.advance(Duration.ofSeconds(10));
-		assertThat(fill(updated)).isEqualTo(3);
-	}
-
-	@Test
 	void clientOfAnEarlierReleaseIsAcceptedAndChangesTheCapacityUnlessItHasTheDefault() {
 		DistributedTaskQueue<String> queue = tasks(node(), TASKS.withCapacity(2));
 		long earlier = this.cluster.connectEarlierRelease();
@@ -155,10 +138,8 @@ class ChangingLimitsTests {
 		assertThat(old).containsExactly("a", "b");
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.CHANGING_LIMITS - 1, FeatureLevel.CHANGING_LIMITS })
-	void instanceWithoutACapacityWaitsForRoom(int level) {
-		this.cluster = new FakeCluster(level);
+	@Test
+	void instanceWithoutACapacityWaitsForRoom() {
 		DistributedQueue<String> bounded = queue(ELEMENTS.withCapacity(1));
 		bounded.add("a");
 		DistributedQueue<String> plain = queue(ELEMENTS);
@@ -178,10 +159,8 @@ class ChangingLimitsTests {
 		assertThat(bounded).containsExactly("a", "b");
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.CHANGING_LIMITS - 1, FeatureLevel.CHANGING_LIMITS })
-	void timeToLiveOnOneSideIsStillRefused(int level) {
-		this.cluster = new FakeCluster(level);
+	@Test
+	void timeToLiveOnOneSideIsStillRefused() {
 		queue(ELEMENTS.withCapacity(1)).add("a");
 		DistributedQueue<String> expiring = queue(ELEMENTS.withCapacity(2).withTimeToLive(Duration.ofSeconds(1)));
 		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(expiring::size);
@@ -199,10 +178,8 @@ class ChangingLimitsTests {
 		assertThat(updated).containsExactly("during");
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.CHANGING_LIMITS - 1, FeatureLevel.CHANGING_LIMITS })
-	void eachInstanceWritesToAMapWithItsOwnTimeToLive(int level) {
-		this.cluster = new FakeCluster(level);
+	@Test
+	void eachInstanceWritesToAMapWithItsOwnTimeToLive() {
 		MapOptions<String, String> options = MapOptions.of(Codecs.strings(), Codecs.strings());
 		Map<String, String> old = Maps.create(node(), "m", options.withTimeToLive(Duration.ofSeconds(3)), NOTHING);
 		old.put("old", "a");

@@ -22,7 +22,6 @@ import java.util.Map;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.Declarable;
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.CapturedLog;
@@ -32,8 +31,6 @@ import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -54,12 +51,10 @@ class DeclarationTests {
 	@RegisterExtension
 	private final CapturedLog log = new CapturedLog(Declaration.class);
 
-	private FakeCluster cluster = new FakeCluster();
+	private final FakeCluster cluster = new FakeCluster();
 
-	@ParameterizedTest
-	@ValueSource(ints = { FeatureLevel.CHANGING_LIMITS - 1, FeatureLevel.LATEST })
-	void addedTimeToLiveOnlyEndsWhatItsInstanceWrites(int level) {
-		this.cluster = new FakeCluster(level);
+	@Test
+	void addedTimeToLiveOnlyEndsWhatItsInstanceWrites() {
 		Map<String, String> old = map(node(), LASTING);
 		old.put("before", "a");
 		declare(map(node(), EXPIRING.withNearCache())).put("new", "a");

@@ -25,7 +25,6 @@ import io.github.atomixspring.group.GroupOptions;
 import io.github.atomixspring.group.Groups;
 import io.github.atomixspring.group.ProducerOptions;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.map.DistributedMap;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link DurabilityMark}.
+ * Tests for the marks that {@link CreationGate} sets.
  */
 class DurabilityMarkTests {
 
@@ -45,7 +44,7 @@ class DurabilityMarkTests {
 
 	private static final PrimitiveId CACHE = PrimitiveId.of(PrimitiveType.MAP, "cache:products");
 
-	private FakeCluster cluster = new FakeCluster();
+	private final FakeCluster cluster = new FakeCluster();
 
 	@Test
 	void onlyMarkedMapsAreClearedWhateverTheirNamesAre() {
@@ -62,26 +61,9 @@ class DurabilityMarkTests {
 	}
 
 	@Test
-	void cacheWorksBelowItsLevelAndIsMarkedAfterTheUpgrade() {
-		this.cluster = new FakeCluster(FeatureLevel.CACHES - 1);
-		DistributedMap<String, String> cache = cache(node());
-		cache.put("k", "v");
-		this.cluster.advance(Duration.ofSeconds(3));
-		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
-		this.cluster.raise(FeatureLevel.CACHES);
-		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(CACHE);
-		assertThat(cache).containsEntry("k", "v");
-	}
-
-	@Test
-	void bestEffortMapIsMarkedAfterTheUpgradeAndIsNeverCleared() {
-		this.cluster = new FakeCluster(FeatureLevel.BEST_EFFORT - 1);
+	void bestEffortMapIsMarkedAndIsNeverCleared() {
 		DistributedMap<String, String> buckets = MarkedPrimitives.bestEffort(() -> map(node(), "buckets"));
 		buckets.put("k", "v");
-		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
-		this.cluster.raise(FeatureLevel.BEST_EFFORT);
-		this.cluster.advance(Duration.ofSeconds(1));
 		this.cluster.restart();
 		assertThat(this.cluster.state().bestEffortPrimitives())
 			.containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));

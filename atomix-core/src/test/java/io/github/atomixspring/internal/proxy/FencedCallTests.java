@@ -92,7 +92,7 @@ class FencedCallTests {
 
 	private static final List<Thread.State> WAITING = List.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
 
-	private final FakeCluster cluster = new FakeCluster(FeatureLevel.FENCED_WRITES - 1);
+	private final FakeCluster cluster = new FakeCluster(FeatureLevel.FLOOR);
 
 	private final FakeSession session = this.cluster.connect("own").withScheduler(new VirtualTime(1).newProcess("own"));
 
@@ -139,7 +139,6 @@ class FencedCallTests {
 	@ParameterizedTest
 	@MethodSource("writes")
 	void eachStepOfAWriteCarriesTheLock(SharedData.Write write) throws InterruptedException {
-		raise();
 		this.lock.lock();
 		answerOnceTheCallerWaits();
 		write.to(this.data);
@@ -155,7 +154,6 @@ class FencedCallTests {
 	@ParameterizedTest
 	@MethodSource("writes")
 	void clusterRefusesAWriteOfWhoseLossTheInstanceKnowsNothing(SharedData.Write write) {
-		raise();
 		this.lock.lock();
 		loseUnnoticed();
 		assertRefused(write);
@@ -164,7 +162,7 @@ class FencedCallTests {
 
 	@ParameterizedTest
 	@MethodSource("writes")
-	void instanceRefusesAWriteBelowTheFeatureLevel(SharedData.Write write) {
+	void instanceRefusesAWriteOfWhoseLossItKnows(SharedData.Write write) {
 		this.lock.lock();
 		force();
 		assertRefused(write);
@@ -174,7 +172,6 @@ class FencedCallTests {
 	@ParameterizedTest
 	@MethodSource("writes")
 	void withoutTheSwitchAWriteAfterALossIsAppliedWithoutGuards(SharedData.Write write) throws InterruptedException {
-		raise();
 		this.fencing.fenceSharedData(false);
 		this.lock.lock();
 		force();
@@ -184,18 +181,7 @@ class FencedCallTests {
 	}
 
 	@Test
-	void guardsAreSentFromTheMomentWhenTheClusterKnowsThem() {
-		this.lock.lock();
-		this.data.number.set(2);
-		assertThat(this.session.submitted(Fenced.class)).isEmpty();
-		raise();
-		assertThat(this.data.number.incrementAndGet()).isEqualTo(3);
-		assertThat(this.session.submitted(Fenced.class)).hasSize(1);
-	}
-
-	@Test
 	void writeOutsideALockHasNoGuards() {
-		raise();
 		this.data.number.set(2);
 		this.data.transactions.execute(this::putInto).orElseThrow();
 		this.lock.lock();
@@ -206,7 +192,6 @@ class FencedCallTests {
 
 	@Test
 	void writeInTheNextSessionIsRefused() {
-		raise();
 		this.lock.lock();
 		this.session.expire();
 		this.session.connect();
@@ -236,7 +221,6 @@ class FencedCallTests {
 
 	@Test
 	void writeWhoseKeyIsLocatedLaterDependsOnItsCallerAndNotOnTheThreadThatSendsIt() throws Exception {
-		raise();
 		OperationChannel channel = ((AbstractPrimitive) this.data.number).operations().blocking();
 		CompletableFuture<Long> key = new CompletableFuture<>();
 		Future<CompletableFuture<Result>> write = this.threads.submit(() -> channel.withLocated(key,
@@ -251,7 +235,6 @@ class FencedCallTests {
 
 	@Test
 	void clusterRefusesAWriteAfterTheLease() throws InterruptedException {
-		raise();
 		this.lock.tryLock(Duration.ZERO, Duration.ofSeconds(1));
 		this.session.dropEvents();
 		this.session.withTimers((delay, task) -> NOTHING::run);
@@ -261,7 +244,6 @@ class FencedCallTests {
 
 	@Test
 	void refusalNamesTheLockThatIsLostAmongSeveral() {
-		raise();
 		DistributedLock outer = Locks.create(this.session, "outer", NOTHING);
 		DistributedLock inner = Locks.create(this.session, "inner", NOTHING);
 		outer.lock();
@@ -274,7 +256,6 @@ class FencedCallTests {
 
 	@Test
 	void lostLockStaysLostUntilUnlockEvenIfItIsTakenAgain() {
-		raise();
 		this.lock.lock();
 		force();
 		this.lock.lock();
@@ -298,7 +279,6 @@ class FencedCallTests {
 	@ParameterizedTest
 	@MethodSource("asyncCalls")
 	void releaseWaitsForAWriteForWhichNobodyWaits(Function<SharedData, CompletableFuture<?>> call) throws Exception {
-		raise();
 		LockHandle handle = this.lock.async().lock().join();
 		WriteGuard guard = WriteGuard.of(handle);
 		this.session.unlink();
@@ -317,7 +297,6 @@ class FencedCallTests {
 	@Test
 	void releaseWaitsForAnAsynchronousTransaction() throws Exception {
 		this.session.withCallbackExecutor(this.callbacks);
-		raise();
 		this.threads.submit(this.lock::lock).get();
 		this.session.unlink();
 		CompletableFuture<TransactionResult<Object>> write = this.threads
@@ -331,7 +310,6 @@ class FencedCallTests {
 
 	@Test
 	void asynchronousWaitOutlastsTheLockUnderWhichItHasBegun() throws Exception {
-		raise();
 		this.lock.lock();
 		CompletableFuture<String> taken = this.data.bounded.async().take();
 		CompletableFuture<Void> done = this.data.tasks.async().submitAndAwait("x");
@@ -346,7 +324,6 @@ class FencedCallTests {
 
 	@Test
 	void taskForWhichItsSubmitterWaitsIsRefused() {
-		raise();
 		this.lock.lock();
 		loseUnnoticed();
 		assertRefused((own) -> own.tasks.submitAndAwait("x"));
@@ -357,7 +334,6 @@ class FencedCallTests {
 	@ValueSource(booleans = { false, true })
 	void handlerThatHasLostItsTaskIsRefused(boolean noticed) throws Exception {
 		this.session.withCallbackExecutor(this.callbacks);
-		this.cluster.raise(FeatureLevel.FENCED_WRITES);
 		if (!noticed) {
 			this.cluster.raise(FeatureLevel.TASK_GUARDS);
 		}
@@ -381,7 +357,6 @@ class FencedCallTests {
 	@Test
 	void handlerWritesBeforeAndAfterItsOwnAcknowledgment() {
 		this.session.withCallbackExecutor(this.callbacks);
-		raise();
 		this.cluster.raise(FeatureLevel.TASK_GUARDS);
 		this.data.tasks.consume((task) -> {
 			this.data.map.async().merge("a", "x", String::concat);
@@ -395,7 +370,6 @@ class FencedCallTests {
 
 	@Test
 	void taskIsNoGuardBelowItsLevel() {
-		raise();
 		Expectation task = new Expectation(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "tasks"), new byte[0], 1);
 		assertThat(catchThrowable(this.session.submit(new Fenced(List.of(task), add()))::join)).cause()
 			.isInstanceOfSatisfying(CommandRejectedException.class,
@@ -416,7 +390,6 @@ class FencedCallTests {
 
 	@Test
 	void clusterRefusesTheWriteOfAFormerLeader() {
-		raise();
 		DistributedLeaderElection election = Elections.create(this.session, "chief", NOTHING);
 		DistributedLeaderElection rival = Elections.create(this.otherSession, "chief", NOTHING);
 		long term = election.campaign("own").term();
@@ -439,7 +412,6 @@ class FencedCallTests {
 			force();
 		}
 		else {
-			raise();
 			loseUnnoticed();
 		}
 		TransactionResult<Object> result = this.data.transactions.execute(3, this::putInto);
@@ -451,7 +423,6 @@ class FencedCallTests {
 
 	@Test
 	void transactionUnderAHeldLockCommitsAndStillConflicts() {
-		raise();
 		this.lock.lock();
 		TransactionResult<Object> conflict = this.data.transactions.execute((transaction) -> {
 			transaction.map(this.data.map).get("b");
@@ -466,7 +437,6 @@ class FencedCallTests {
 
 	@Test
 	void ownGuardOfATransactionIsNotCountedAsARefusal() {
-		raise();
 		this.lock.lock();
 		TransactionResult<Object> result = this.data.transactions.execute((transaction) -> {
 			transaction.requireLock(Locks.create(this.session, "free", NOTHING), 1);
@@ -478,7 +448,6 @@ class FencedCallTests {
 
 	@Test
 	void readsAndOtherThreadsGoOnAfterALoss() throws Exception {
-		raise();
 		this.lock.lock();
 		force();
 		assertThat(this.data.content()).isEqualTo(this.before);
@@ -493,7 +462,6 @@ class FencedCallTests {
 
 	@Test
 	void recordsOfTheStarterAreWrittenAfterALoss() {
-		raise();
 		MapOptions<String, String> options = MapOptions.of(Codecs.strings(), Codecs.strings());
 		DistributedMap<String, String> reserved = Maps.create(this.session, "atomix:records", options, NOTHING);
 		DistributedMap<String, String> cache = MarkedPrimitives
@@ -512,7 +480,6 @@ class FencedCallTests {
 
 	@Test
 	void lockOfAnotherClusterDoesNotCount() {
-		raise();
 		FakeSession foreign = new FakeCluster().connect("own");
 		DistributedLock foreignLock = Locks.create(foreign, "visits", NOTHING);
 		foreignLock.lock();
@@ -528,7 +495,6 @@ class FencedCallTests {
 
 	@Test
 	void lockInAnotherPartitionIsOnlyCheckedByTheInstance() {
-		raise();
 		this.fencing.setPartitions(32);
 		assertThat(Placement.partitionOf("visits", 32)).isNotEqualTo(Placement.partitionOf("number", 32));
 		this.lock.lock();
@@ -544,7 +510,6 @@ class FencedCallTests {
 
 	@Test
 	void writeWhoseGuardsHaveTooManyBytesIsRefused() {
-		raise();
 		// The 512 guards of this size fill the limit exactly.
 		int overhead = Fenced.bytesOf(PrimitiveId.of(PrimitiveType.LOCK, "000"));
 		String suffix = "ä".repeat((512 - overhead) / 2) + "x".repeat((512 - overhead) % 2);
@@ -562,7 +527,6 @@ class FencedCallTests {
 
 	@Test
 	void writeWithTooManyGuardsIsRefused() {
-		raise();
 		IntStream.range(0, Fenced.MAX_GUARDS).forEach((i) -> Locks.create(this.session, "lock-" + i, NOTHING).lock());
 		this.data.number.set(1);
 		assertThat(this.session.submitted(Fenced.class).get(0).guards()).hasSize(Fenced.MAX_GUARDS);
@@ -579,21 +543,26 @@ class FencedCallTests {
 	}
 
 	@Test
-	void lowFeatureLevelIsReportedOnceAndOnlyForAWriteUnderALock() {
+	void lowFeatureLevelIsReportedOnceAndOnlyForAWriteOfATask() {
+		this.session.withCallbackExecutor(this.callbacks);
 		try (LogWatch log = new LogWatch()) {
-			this.data.number.set(1);
-			assertThat(log.warnings()).isEmpty();
 			this.lock.lock();
 			this.data.number.set(1);
-			this.data.number.set(1);
-			assertThat(log.warnings()).singleElement().asString().contains("feature level 8");
+			this.lock.unlock();
+			assertThat(log.warnings()).isEmpty();
+			CompletableFuture<Long> written = new CompletableFuture<>();
+			this.data.tasks.consume((task) -> {
+				this.data.number.set(2);
+				written.complete(this.data.number.incrementAndGet());
+			});
+			assertThat(written.join()).isEqualTo(3);
+			assertThat(log.warnings()).singleElement().asString().contains("feature level 9");
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void takeThatLosesItsLockWhileItWaitsLeavesTheElementInTheQueue(boolean noticed) throws Exception {
-		raise();
 		this.threads.submit(this.lock::lock).get();
 		Future<String> taken = this.threads.submit(this.data.bounded::take);
 		awaitWaiter();
@@ -615,7 +584,6 @@ class FencedCallTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void putThatIsRepeatedAfterALossTellsWhetherItWasAccepted(boolean accepted) throws Exception {
-		raise();
 		this.other.bounded.add("first");
 		this.threads.submit(this.lock::lock).get();
 		Future<Boolean> put = this.threads.submit(() -> this.data.bounded.offer("x", Duration.ofHours(1)));
@@ -643,16 +611,16 @@ class FencedCallTests {
 	}
 
 	@Test
-	void wrapperIsUnknownBelowItsLevel() {
-		assertThat(catchThrowable(this.session.submit(new Fenced(List.of(), add()))::join)).cause()
+	void wrapperInALogOfALowerLevelIsRefusedAgain() {
+		FakeSession earlier = new FakeCluster(FeatureLevel.FENCED_WRITES - 1).connect("earlier");
+		assertThat(catchThrowable(earlier.submit(new Fenced(List.of(), add()))::join)).cause()
 			.isInstanceOfSatisfying(CommandRejectedException.class,
 					(ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.UNSUPPORTED.code()));
-		assertThat(this.other.content()).isEqualTo(this.before);
+		assertThat(new SharedData(earlier).number.get()).isZero();
 	}
 
 	@Test
 	void nestedWrappersAndGuardsWithoutATokenChangeNothing() {
-		raise();
 		Fenced inner = new Fenced(List.of(), add());
 		for (Command command : List.of(new Fenced(List.of(), inner), new Fenced(List.of(guard(0)), add()),
 				new Commit(inner.target(), List.of(), List.of(), List.of(inner)),
@@ -662,10 +630,6 @@ class FencedCallTests {
 						(ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.ILLEGAL.code()));
 		}
 		assertThat(this.other.content()).isEqualTo(this.before);
-	}
-
-	private void raise() {
-		this.cluster.raise(FeatureLevel.FENCED_WRITES);
 	}
 
 	private void force() {

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MessageCodec;
@@ -66,7 +65,7 @@ class PrimitiveListingTests {
 
 	@Test
 	void pagesHaveEachPrimitiveOnceAndStayWithinTheirSize() {
-		assertThat(list(0, UnaryOperator.identity())).isEqualTo(all);
+		assertThat(list(0)).isEqualTo(all);
 		assertThat(this.pages).hasSize(3)
 			.allSatisfy((page) -> assertThat(MessageCodec.of(Result.class).encode(page).length)
 				.isLessThan(Query.ListPrimitives.PAGE_BYTES + 100));
@@ -76,21 +75,14 @@ class PrimitiveListingTests {
 	@Test
 	void listOfOneTypeHasNoOthers() {
 		for (PrimitiveType type : PrimitiveType.values()) {
-			assertThat(list(type.code(), UnaryOperator.identity()))
-				.isEqualTo(all.stream().filter((id) -> id.type() == type.code()).toList());
+			assertThat(list(type.code())).isEqualTo(all.stream().filter((id) -> id.type() == type.code()).toList());
 		}
 	}
 
-	@Test
-	void leaderOfAnEarlierReleaseThatTakesOverRepeatsNothing() {
-		assertThat(list(0, (query) -> this.pages.isEmpty() ? query : new Query.ListPrimitives(0))).isEqualTo(all);
-		assertThat(this.pages).hasSize(2);
-	}
-
-	private List<PrimitiveId> list(int type, UnaryOperator<Query> understood) {
+	private List<PrimitiveId> list(int type) {
 		PrimitiveSession session = mock(PrimitiveSession.class);
 		given(session.query(any(), any())).willAnswer((call) -> {
-			Result.Primitives page = (Result.Primitives) cluster.read(understood.apply(call.getArgument(0)));
+			Result.Primitives page = (Result.Primitives) cluster.read(call.getArgument(0));
 			this.pages.add(page);
 			return CompletableFuture.completedFuture(page);
 		});

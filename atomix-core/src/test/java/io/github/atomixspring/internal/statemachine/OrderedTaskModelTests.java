@@ -129,8 +129,8 @@ class OrderedTaskModelTests {
 		String line = (this.random.nextInt(5) > 0) ? "line" + this.random.nextInt(3) : null;
 		int delay = (this.random.nextInt(4) == 0) ? DELAY : 0;
 		boolean ifAbsent = key != null && this.random.nextBoolean();
-		Result result = send(new Call(key, new byte[1], delay, this.log.now() + delay, line, "a\nb\n", ifAbsent)
-			.toCommand(QUEUE, true));
+		Result result = send(
+				new Call(key, new byte[1], delay, this.log.now() + delay, line, "a\nb\n", ifAbsent).toCommand(QUEUE));
 		if (ifAbsent && withKey(key).isPresent()) {
 			assertThat(result).isEqualTo(new Result.Flag(false));
 			return;

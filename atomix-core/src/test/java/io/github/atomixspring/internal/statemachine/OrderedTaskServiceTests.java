@@ -50,7 +50,7 @@ class OrderedTaskServiceTests {
 	private static final int LONG = 1_000_000;
 
 	private static Command ordered(String key) {
-		return new Call(null, new byte[16], 0, 1, key, null, false).toCommand(QUEUE, true);
+		return new Call(null, new byte[16], 0, 1, key, null, false).toCommand(QUEUE);
 	}
 
 	private static long consumer(StateLog log) {
@@ -91,8 +91,9 @@ class OrderedTaskServiceTests {
 		StateLog log = new StateLog();
 		IntStream.range(2, FeatureLevel.TASK_CONTROL).forEach((level) -> log.append(new LogEntry.Raise(level)));
 		long session = consumer(log);
-		log.submit(session, new Call(null, new byte[1], 0, 7, null, "a\nb\n", false).toCommand(QUEUE, withOrigin));
-		log.submit(session, new Call("key", new byte[1], 5, 7, null, "a\nb\n", false).toCommand(QUEUE, withOrigin));
+		log.submit(session, new TaskMessages.Submit(QUEUE, 0, false, new byte[1],
+				withOrigin ? new TaskMessages.Origin(7, "a\nb\n") : null));
+		log.submit(session, new TaskMessages.Schedule(QUEUE, new byte[1], 5, 7, "key", withOrigin ? "a\nb\n" : null));
 		log.tick(10);
 		assertThat(assigned(log, session)).extracting(Assignment::attributes).containsExactly(null, null);
 		return log.digest();

@@ -126,11 +126,11 @@ final class Postponements {
 			this.blockers.put(blocker, this.scheduler.nanoTime());
 			trim(this.blockers, MAX_BLOCKERS);
 		});
-		task.setAside(blocker, delay(count(task.id()), retryAfter), this::listenerPause);
+		task.setAside(blocker, delay(count(task.id()), retryAfter));
 	}
 
 	void setAsideForRow(ListenerTask<?> task, String row) {
-		task.setAside(row, ROW_PAUSES.pauseAfter(count(task.id())), this::listenerPause);
+		task.setAside(row, ROW_PAUSES.pauseAfter(count(task.id())));
 	}
 
 	private int count(long task) {

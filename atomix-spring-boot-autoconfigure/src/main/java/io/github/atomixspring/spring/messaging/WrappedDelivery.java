@@ -65,8 +65,8 @@ record WrappedDelivery(Task<?> task) implements TaskDelivery {
 	}
 
 	@Override
-	public boolean setAside(String blocker, Duration delay, boolean hasRun) {
-		return false;
+	public void setAside(String blocker, Duration delay, boolean hasRun) {
+		this.task.fail();
 	}
 
 	@Override

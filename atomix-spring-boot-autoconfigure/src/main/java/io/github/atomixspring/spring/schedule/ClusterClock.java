@@ -386,9 +386,8 @@ final class ClusterClock extends AbstractLoop {
 	 * @param process distinguishes this start from earlier starts of the same node
 	 * @param time its wall clock
 	 * @param asks whether the other nodes should write their readings now
-	 * @param offer what it can run, or null from an earlier release
-	 * @param presence null if it needs all nodes to write regularly and to answer, as an
-	 * earlier release does
+	 * @param offer what it can run, or null in a reading that an earlier release has left
+	 * @param presence null if it needs all nodes to write regularly and to answer
 	 */
 	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer, @Nullable Presence presence) {
 
@@ -401,15 +400,13 @@ final class ClusterClock extends AbstractLoop {
 		}
 
 		boolean mayHave(String job, @Nullable String handler) {
-			// A reading without an offer is from an earlier release, which has no
-			// handlers.
-			return (this.offer != null) ? this.offer.mayHave(job, handler) : handler == null;
+			return this.offer != null && this.offer.mayHave(job, handler);
 		}
 
 	}
 
 	/**
-	 * The part of a reading that only releases with support for quiet nodes write.
+	 * The part of a reading that lets other nodes stay quiet.
 	 *
 	 * @param session the id of its session
 	 * @param quiet whether it may write nothing more while that session lasts

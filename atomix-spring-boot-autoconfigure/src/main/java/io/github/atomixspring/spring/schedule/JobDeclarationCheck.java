@@ -47,9 +47,8 @@ final class JobDeclarationCheck {
 	}
 
 	/**
-	 * Creates the id of a process. The name of the application is part of it, because
-	 * earlier releases keep the id when they write the state of a job, but would drop a
-	 * new field.
+	 * Creates the id of a process. The name of the application is part of it, because the
+	 * stored state of a job has no field for it.
 	 * @param application the name of the application, or empty
 	 * @return the id
 	 */

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param handlers the names of its {@link JobHandler} beans
  * @param jobs the hash codes of the names of its other jobs, or null if they are too many
  * to tell. A wrong guess only delays a run until the next node takes it
- * @param manualJobs the same for the jobs that it only runs when they are triggered. It
- * is also null from an earlier release
+ * @param manualJobs the same for the jobs that it only runs when they are triggered
  */
 record JobOffer(Set<String> handlers, @Nullable Set<Integer> jobs, @Nullable Set<Integer> manualJobs) {
 

@@ -70,8 +70,7 @@ final class JobState {
 
 	/**
 	 * The process that has declared the schedule or, for a stored schedule, its handler.
-	 * Both share this field, because an earlier release would drop a new field when it
-	 * pauses the job.
+	 * Both share this field, as they do in the states that are already stored.
 	 */
 	private String declarer = "";
 
@@ -86,8 +85,8 @@ final class JobState {
 	private Instant previous = Instant.EPOCH;
 
 	/**
-	 * Whether the first planned tick has yet to be claimed or left out. A write by an
-	 * earlier release resets this field.
+	 * Whether the first planned tick has yet to be claimed or left out. A state that an
+	 * earlier release has stored may lack this field.
 	 */
 	private boolean beforeFirstTick;
 
@@ -107,13 +106,12 @@ final class JobState {
 	private @Nullable Instant lastSuccess;
 
 	/**
-	 * How many runs in a row have not succeeded. A write by an earlier release resets it.
+	 * How many runs in a row have not succeeded.
 	 */
 	private int failures;
 
 	/**
-	 * How many attempts in a row the last run has lost by being abandoned. A write by an
-	 * earlier release resets it.
+	 * How many attempts in a row the last run has lost by being abandoned.
 	 */
 	private int handovers;
 
@@ -124,9 +122,9 @@ final class JobState {
 	private @Nullable Duration missedAfter;
 
 	/**
-	 * The start and end dates of a stored schedule. A client of an earlier release drops
-	 * them, so each claim sets them again. Once the schedule has ended, {@code next} lies
-	 * beyond them.
+	 * The start and end dates of a stored schedule. A state that an earlier release has
+	 * stored may lack them, so each claim sets them again. Once the schedule has ended,
+	 * {@code next} lies beyond them.
 	 */
 	private JobDates dates = JobDates.NONE;
 
@@ -182,7 +180,7 @@ final class JobState {
 	}
 
 	private boolean awaitsFirstTick() {
-		// An earlier release drops beforeFirstTick. An empty history or an endless
+		// A stored state may lack beforeFirstTick. An empty history or an endless
 		// initial delay then shows that the first tick is still to come.
 		boolean endless = waitsFor(Schedule.NEVER) && (!this.schedule.runsOnce() || this.declarer.isEmpty());
 		return this.beforeFirstTick || (this.nextEntry == 0 && this.runs == 0) || endless;
@@ -358,8 +356,7 @@ final class JobState {
 
 	/**
 	 * Returns whether an earlier release has planned the next tick wrongly around a
-	 * change of daylight saving time. Its nodes claim whichever tick is stored, so a
-	 * correction holds for them too.
+	 * change of daylight saving time.
 	 * @param now the time
 	 * @return whether {@link #correctNextTick(Step)} would change the tick
 	 */

@@ -325,7 +325,7 @@ final class JobStore {
 				return Deletion.PARTIAL;
 			}
 		}
-		// An earlier release that forgets a stored schedule leaves its definition behind.
+		// An earlier release may have left the definition of a forgotten schedule behind.
 		else if (!transaction.map(schedules()).containsKey(job)) {
 			return Deletion.ABSENT;
 		}

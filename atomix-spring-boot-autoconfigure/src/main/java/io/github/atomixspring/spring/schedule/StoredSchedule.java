@@ -18,8 +18,7 @@ package io.github.atomixspring.spring.schedule;
 
 /**
  * What the cluster keeps in place of an annotation. It is stored as JSON, apart from the
- * {@link JobState}: a tick then does not rewrite the argument, and earlier releases,
- * which drop the fields that they do not know, never write it.
+ * {@link JobState}, so that a tick does not rewrite the argument.
  *
  * @param handler the name of a {@link JobHandler} bean
  * @param argument the argument as JSON

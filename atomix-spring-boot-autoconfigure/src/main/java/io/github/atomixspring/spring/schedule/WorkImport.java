@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.CommandRejectedException;
 
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
@@ -119,7 +118,7 @@ final class WorkImport {
 			}
 			Assert.isNull(lines.next(), "No line may follow the one of the type 'end'");
 		}
-		catch (IllegalArgumentException | IllegalStateException | CommandRejectedException ex) {
+		catch (IllegalArgumentException | IllegalStateException ex) {
 			throw new IllegalArgumentException("Line " + lines.number() + " is refused, and nothing was imported. "
 					+ StringUtils.truncate(String.valueOf(ex.getMessage()), MAX_CAUSE_LENGTH), ex);
 		}
@@ -147,8 +146,6 @@ final class WorkImport {
 
 	private long readRoom(String queue) {
 		Assert.isTrue(this.roomInQueues.size() < MAX_QUEUES, "A file can have at most " + MAX_QUEUES + " queues");
-		// Adding nothing checks the feature level.
-		this.transfer.add(queue, List.of());
 		TaskQueueSummary used = Waits.uninterruptibly(this.admin.queue(queue));
 		return this.transfer.capacity(queue) - used.pending() - used.delayed() - used.dead();
 	}

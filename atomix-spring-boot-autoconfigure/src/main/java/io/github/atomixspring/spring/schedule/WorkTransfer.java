@@ -38,8 +38,7 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
 
 /**
  * Exports all stored schedules and all waiting, running or dead tasks as JSON Lines, and
- * imports them again. Neither needs the classes of your application. Tasks need feature
- * level 5.
+ * imports them again. Neither needs the classes of your application.
  * <p>
  * The file is UTF-8, and each line is an object with a {@code type}. Times and durations
  * are written in ISO-8601. An import also reads a time as SQL writes it, with an offset,

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
@@ -309,8 +310,8 @@ class StartFailureTests {
 	@Test
 	void listenerThatCannotWork() {
 		assertFails(WrongTaskListener.class).contains("@TaskListener on method")
-			.contains("dead-letter queue")
-			.contains("Set 'maxDeliveries'");
+			.contains("explicit acknowledgment")
+			.contains("Task<String>");
 	}
 
 	@Test
@@ -433,7 +434,7 @@ class StartFailureTests {
 	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
 	static class WrongTaskListener {
 
-		@TaskListener(queue = "mails", deadLetters = "dead-mails")
+		@TaskListener(queue = "mails", acknowledgement = Acknowledgement.EXPLICIT)
 		void send(String mail) {
 		}
 

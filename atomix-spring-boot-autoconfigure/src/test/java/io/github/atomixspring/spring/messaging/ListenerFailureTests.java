@@ -22,11 +22,8 @@ import java.util.concurrent.Future;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
-import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
-import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
-import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -35,9 +32,6 @@ import io.github.atomixspring.spring.annotation.TopicListener;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Answers;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -52,11 +46,6 @@ import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.then;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 
 /**
  * What a user reads about listeners that cannot work.
@@ -136,42 +125,6 @@ class ListenerFailureTests {
 			.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 			.asString()
 			.contains("Task<String>");
-	}
-
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void orderedTaskIsNeitherMovedNorDroppedAfterItsLastDelivery(boolean withDeadLetters) {
-		Task<String> task = mock();
-		given(task.orderingKey()).willReturn("ann");
-		given(task.deliveryCount()).willReturn(1);
-		given(task.isHeld()).willReturn(true);
-		DistributedTaskQueue<String> queue = mock(Answers.RETURNS_DEEP_STUBS);
-		DistributedTaskQueue<String> deadLetters = mock(Answers.RETURNS_DEEP_STUBS);
-		given(queue.async().consume(any(), any())).willAnswer((call) -> {
-			call.<TaskHandler<String>>getArgument(1).handle(task);
-			return new CompletableFuture<>();
-		});
-		RuntimeException failure = new IllegalStateException("expected by the test");
-		this.contextRunner.run((context) -> context.getBean(MessageListeners.class)
-			.addTaskListener("ordered", queue, new TaskListenerOptions<>(ConsumerOptions.parallel(1), 1,
-					withDeadLetters ? deadLetters : null, null), (handed) -> {
-						throw failure;
-					}));
-		// Only a task that is dead in its own queue keeps the next one of its key
-		// waiting.
-		then(task).should().deadLetter(failure);
-		then(task).should(never()).complete();
-		then(deadLetters).shouldHaveNoInteractions();
-	}
-
-	@Test
-	void deadLettersWithoutLimit() {
-		assertFails(DeadLettersWithoutLimit.class).hasMessageContaining("dead-letter queue");
-	}
-
-	@Test
-	void deadLettersThatAreTheQueue() {
-		assertFails(OwnDeadLetters.class).hasMessageContainingAll("'mails'", "own");
 	}
 
 	@Test
@@ -362,22 +315,6 @@ class ListenerFailureTests {
 	static class ExplicitWithoutTask {
 
 		@TaskListener(queue = "mails", acknowledgement = Acknowledgement.EXPLICIT)
-		void work(String task) {
-		}
-
-	}
-
-	static class DeadLettersWithoutLimit {
-
-		@TaskListener(queue = "mails", deadLetters = "dead-mails")
-		void work(String task) {
-		}
-
-	}
-
-	static class OwnDeadLetters {
-
-		@TaskListener(queue = "mails", deadLetters = "mails", maxDeliveries = "3")
 		void work(String task) {
 		}
 

@@ -26,16 +26,12 @@ import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.tasks.AtomixTasksAutoConfiguration;
-import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.spring.ProblemRegister;
-import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskState;
-import io.github.atomixspring.primitive.CommandRejectedException;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,7 +44,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Answers;
 import org.slf4j.MDC;
 import reactor.core.publisher.Mono;
 
@@ -63,10 +58,6 @@ import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the limits, the decorator and the meters of
@@ -204,25 +195,6 @@ class TaskAttemptTests {
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidAnnotationException.class)
 				.hasMessageContaining(attribute));
-	}
-
-	@Test
-	void refusedClusterConcurrencyIsShownUntilTheListenerBegins() {
-		DistributedTaskQueue<String> old = mock(Answers.RETURNS_DEEP_STUBS);
-		given(old.name()).willReturn("old");
-		given(old.async().consume(any(), eq(3), any())).willAnswer((call) -> this.gate.isDone()
-				? CompletableFuture.completedFuture(mock(Registration.class)) : CompletableFuture
-					.failedFuture(new CommandRejectedException("level 5", ErrorCode.UNSUPPORTED.code())));
-		cluster.contextRunner().run((context) -> {
-			ProblemRegister problems = ProblemRegister.of(context.getBean(Atomix.class));
-			ListenerContainer listener = context.getBean(MessageListeners.class)
-				.addTaskListener("waiting", old, TaskListenerOptions.of(ConsumerOptions.parallel(1)), null,
-						new TaskLimits(3, 0, Duration.ZERO, null),
-						(task, maxLockWait, scope) -> new CompletableFuture<>(), true);
-			assertThat(problems.text(ProblemRegister.Topic.WARNINGS)).contains("waiting", "level 5");
-			this.gate.complete(null);
-			await().until(() -> listener.isRegistered() && problems.list(ProblemRegister.Topic.WARNINGS).isEmpty());
-		});
 	}
 
 	@Test

@@ -35,7 +35,6 @@ import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import org.junit.jupiter.api.AfterAll;
@@ -118,9 +117,6 @@ class TaskListenerTests {
 	@Test
 	void taskThatFailsTooOftenGoesToTheDeadLetters() {
 		DistributedTaskQueue<String> queue = cluster.replica().taskQueue("mails", String.class);
-		DistributedTaskQueue<String> dead = cluster.replica().taskQueue("dead-mails", String.class);
-		List<String> buried = new CopyOnWriteArrayList<>();
-		Registration consumer = dead.consume((task) -> buried.add(task.value()));
 		cluster.contextRunner()
 			.withPropertyValues("mails=mails")
 			.withUserConfiguration(Failing.class)
@@ -128,18 +124,14 @@ class TaskListenerTests {
 				queue.submit("to nobody");
 				queue.submit("to anna");
 				Failing failing = context.getBean(Failing.class);
-				await().until(() -> !buried.isEmpty());
-				await().until(() -> queue.statistics().completed() == 2);
-				assertThat(buried).containsExactly("to nobody");
+				await().until(() -> countDead(queue) == 1 && queue.statistics().completed() == 1);
 				assertThat(failing.attempts).containsOnly(Map.entry("to nobody", 3), Map.entry("to anna", 1));
 			});
-		consumer.close();
 	}
 
 	@Test
 	void taskThatWasHandedOutTooOftenIsNotTriedAgain() {
 		DistributedTaskQueue<String> queue = cluster.replica().taskQueue("poison", String.class);
-		DistributedTaskQueue<String> dead = cluster.replica().taskQueue("dead-poison", String.class);
 		queue.submit("to nobody");
 		for (int i = 1; i <= 3; i++) {
 			// As if three nodes had died of it.
@@ -153,44 +145,38 @@ class TaskListenerTests {
 			await().until(() -> taken.getCount() == 0);
 			victim.close();
 		}
-		List<String> buried = new CopyOnWriteArrayList<>();
-		Registration consumer = dead.consume((task) -> buried.add(task.value()));
 		cluster.contextRunner()
 			.withPropertyValues("mails=poison")
 			.withUserConfiguration(Failing.class)
 			.run((context) -> {
-				await().until(() -> !buried.isEmpty());
-				assertThat(buried).containsExactly("to nobody");
+				await().until(() -> countDead(queue) == 1);
 				assertThat(context.getBean(Failing.class).attempts).isEmpty();
 			});
-		consumer.close();
 	}
 
 	@Test
 	void taskThatCannotBeReadGoesToTheDeadLettersAsItIs(CapturedOutput output) {
 		DistributedTaskQueue<NewNote> queue = cluster.replica().taskQueue("notes", NewNote.class);
-		DistributedTaskQueue<NewNote> dead = cluster.replica().taskQueue("dead-notes", NewNote.class);
-		List<NewNote> buried = new CopyOnWriteArrayList<>();
-		Registration consumer = dead.consume((task) -> buried.add(task.value()));
 		cluster.contextRunner()
 			.withPropertyValues("notes=notes")
 			.withUserConfiguration(OldRelease.class)
 			.run((context) -> {
 				queue.submit(new NewNote("anna", NewKind.PUSH));
 				queue.submit(new NewNote("ben", NewKind.MAIL));
-				await().until(() -> queue.statistics().completed() == 2);
-				await().until(() -> !buried.isEmpty());
-				assertThat(buried).containsExactly(new NewNote("anna", NewKind.PUSH));
+				await().until(() -> countDead(queue) == 1 && queue.statistics().completed() == 1);
 				assertThat(context.getBean(OldRelease.class).sent).containsExactly(new OldNote("ben", OldKind.MAIL));
 			});
-		assertThat(output).contains("cannot read task").contains("could not be read").doesNotContain("CodecException");
+		assertThat(output).contains("cannot read task").contains("could not be read");
+		List<NewNote> retried = new CopyOnWriteArrayList<>();
+		Registration consumer = queue.consume((task) -> retried.add(task.value()));
+		cluster.replica().taskQueueAdmin().retryDead("notes").join();
+		await().untilAsserted(() -> assertThat(retried).containsExactly(new NewNote("anna", NewKind.PUSH)));
 		consumer.close();
 	}
 
 	@Test
 	void taskThatOnlyAnOldReleaseCannotReadIsDoneByAnother() {
 		DistributedTaskQueue<NewNote> queue = cluster.replica().taskQueue("mixed-notes", NewNote.class);
-		DistributedTaskQueue<NewNote> dead = cluster.replica().taskQueue("dead-mixed-notes", NewNote.class);
 		cluster.contextRunner()
 			.withPropertyValues("notes=mixed-notes")
 			.withUserConfiguration(OldRelease.class)
@@ -202,7 +188,7 @@ class TaskListenerTests {
 				queue.submit(new NewNote("anna", NewKind.PUSH));
 				queue.submit(new NewNote("ben", NewKind.PUSH));
 				await().until(() -> sent.size() == 2);
-				assertThat(dead.statistics().pending()).isZero();
+				assertThat(countDead(queue)).isZero();
 				newRelease.close();
 			});
 	}
@@ -215,18 +201,6 @@ class TaskListenerTests {
 			await().until(() -> queue.statistics().completed() == 1);
 			assertThat(context.getBean(Unread.class).failures).singleElement().isInstanceOf(CodecException.class);
 		});
-	}
-
-	@Test
-	void deadLettersHaveTheTypeOfTheirQueue() {
-		cluster.contextRunner()
-			.withUserConfiguration(OtherDeadLetters.class)
-			.run((context) -> assertThat(context).getFailure()
-				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContaining("'dead-parcels'")
-				.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
-				.asString()
-				.containsIgnoringCase("dead-letter queue"));
 	}
 
 	@ParameterizedTest
@@ -261,14 +235,12 @@ class TaskListenerTests {
 	@Test
 	void errorHandlerDecides() {
 		DistributedTaskQueue<String> queue = cluster.replica().taskQueue("decided", String.class);
-		DistributedTaskQueue<String> dead = cluster.replica().taskQueue("decided-dead", String.class);
 		cluster.contextRunner().withUserConfiguration(Decided.class).run((context) -> {
 			queue.submit("DROP");
 			queue.submit("DEAD_LETTER");
 			queue.submit("RETRY");
 			Decided decided = context.getBean(Decided.class);
-			await().until(() -> queue.statistics().completed() == 3);
-			assertThat(dead.statistics().pending()).isOne();
+			await().until(() -> queue.statistics().completed() == 2 && countDead(queue) == 1);
 			assertThat(decided.attempts).containsOnly(Map.entry("DROP", 1), Map.entry("DEAD_LETTER", 1),
 					Map.entry("RETRY", 2));
 		});
@@ -321,28 +293,29 @@ class TaskListenerTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
 	void listenersAreAddedByCode() {
 		List<String> done = new CopyOnWriteArrayList<>();
-		DistributedTaskQueue<String> dead = cluster.replica().taskQueue("by-code-dead", String.class);
 		cluster.contextRunner().run((context) -> {
 			DistributedTaskQueue<String> queue = cluster.replica().taskQueue("by-code", String.class);
-			TaskListenerOptions<String> options = TaskListenerOptions.<String>of(ConsumerOptions.parallel(2))
-				.withMaxDeliveries(2, dead);
+			TaskListenerOptions<String> options = TaskListenerOptions.of(ConsumerOptions.parallel(2));
 			ListenerContainer container = context.getBean(MessageListeners.class)
-				.addTaskListener("mine", queue, options, (task) -> {
-					if (task.value().equals("bad")) {
-						throw new IllegalStateException("expected by the test");
-					}
-					done.add(task.value());
-				});
+				.addTaskListener("mine", queue, options, new TaskRetries(2, Duration.ofMillis(1), Duration.ofMillis(1)),
+						(task) -> {
+							if (task.value().equals("bad")) {
+								throw new IllegalStateException("expected by the test");
+							}
+							done.add(task.value());
+						});
 			await().until(container::isRegistered);
 			queue.submit("bad");
 			queue.submit("good");
-			await().until(() -> queue.statistics().completed() == 2);
+			await().until(() -> queue.statistics().completed() == 1 && countDead(queue) == 1);
 			assertThat(done).containsExactly("good");
-			assertThat(dead.statistics().pending()).isOne();
 		});
+	}
+
+	private static long countDead(DistributedTaskQueue<?> queue) {
+		return cluster.replica().taskQueueAdmin().queue(queue.name()).join().dead();
 	}
 
 	static class Parallel {
@@ -375,7 +348,7 @@ class TaskListenerTests {
 
 		private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
 
-		@TaskListener(queue = "${mails}", maxDeliveries = "3", deadLetters = "dead-${mails}")
+		@TaskListener(queue = "${mails}", maxAttempts = "3", backoff = "1ms")
 		void send(Task<String> mail) {
 			this.attempts.merge(mail.value(), 1, Integer::sum);
 			if (mail.value().equals("to nobody")) {
@@ -395,7 +368,7 @@ class TaskListenerTests {
 			return (task, failure) -> Decision.valueOf((String) task.value());
 		}
 
-		@TaskListener(queue = "decided", deadLetters = "decided-dead", errorHandler = "decide")
+		@TaskListener(queue = "decided", errorHandler = "decide")
 		void work(String task) {
 			if (this.attempts.merge(task, 1, Integer::sum) == 1) {
 				throw new IllegalStateException("expected by the test");
@@ -428,7 +401,7 @@ class TaskListenerTests {
 
 		private final List<OldNote> sent = new CopyOnWriteArrayList<>();
 
-		@TaskListener(queue = "${notes}", maxDeliveries = "3", deadLetters = "dead-${notes}")
+		@TaskListener(queue = "${notes}", maxAttempts = "3", backoff = "1ms")
 		void send(OldNote note) {
 			this.sent.add(note);
 		}
@@ -451,18 +424,6 @@ class TaskListenerTests {
 		@TaskListener(queue = "unread", errorHandler = "dropper")
 		void send(OldNote note) {
 			throw new IllegalStateException("Read " + note);
-		}
-
-	}
-
-	static class OtherDeadLetters {
-
-		@TaskListener(queue = "parcels", maxDeliveries = "3", deadLetters = "dead-parcels")
-		void send(OldNote note) {
-		}
-
-		@TaskListener("dead-parcels")
-		void bury(String text) {
 		}
 
 	}

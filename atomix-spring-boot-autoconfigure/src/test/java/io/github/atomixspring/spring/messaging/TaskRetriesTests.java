@@ -235,13 +235,6 @@ class TaskRetriesTests {
 				.hasMessageContaining(message));
 	}
 
-	@Test
-	void deprecatedAttributesCannotBeCombinedWithTheirSuccessors() {
-		cluster.contextRunner()
-			.withUserConfiguration(Mixed.class)
-			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("combines 'maxAttempts'"));
-	}
-
 	static class Failing {
 
 		private final List<Integer> attempts = new CopyOnWriteArrayList<>();
@@ -253,14 +246,6 @@ class TaskRetriesTests {
 				throw new IllegalStateException("expected by the test");
 			}
 			task.fail();
-		}
-
-	}
-
-	static class Mixed {
-
-		@TaskListener(queue = "mixed", maxAttempts = "3", deadLetters = "dead-mixed")
-		void send(String task) {
 		}
 
 	}

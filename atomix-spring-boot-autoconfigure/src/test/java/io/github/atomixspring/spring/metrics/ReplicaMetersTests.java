@@ -21,6 +21,7 @@ import java.util.List;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,9 +51,10 @@ class ReplicaMetersTests {
 	}
 
 	private NodeStatus status() {
-		return new NodeStatus("shop", null, this.node, NodeState.RUNNING, null, Role.NONE, null, 0, 0, 0, 0, 0, null,
+		return new NodeStatus("shop", null, this.node, NodeState.RUNNING, null,
 				List.of(new Member("a", "a", 5679), new Member("b", "b", 5679),
-						new Member("listener", "c", 5679, true)));
+						new Member("listener", "c", 5679, true)),
+				List.of(new PartitionStatus(0, Role.NONE, null, 0, 0, 0, 0, 0, null)), null, null);
 	}
 
 }

@@ -207,7 +207,7 @@ class ClusterClockTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 11, 40 })
-	void allAnswerAnEarlierReleaseAndWriteRegularlyWhileItRuns(int instances) {
+	void allAnswerAReadingWithoutAPresenceAndWriteRegularlyWhileItLasts(int instances) {
 		this.clocks.start("n", instances);
 		Set<String> heard = new HashSet<>();
 		this.clocks.observe((event) -> heard.add(event.key()));

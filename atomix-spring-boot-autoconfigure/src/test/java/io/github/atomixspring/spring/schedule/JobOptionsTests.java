@@ -19,51 +19,37 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mockito.AdditionalAnswers;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.BDDMockito.willAnswer;
-import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests retries, dates and arguments in an application.
  */
-@ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@ExtendWith(SingleMember.class)
 @Tag("full-length")
 class JobOptionsTests {
 
 	private static final JobSchedule DAILY = JobSchedule.fixedRate(Duration.ofDays(1));
 
-	private final AtomicInteger level = new AtomicInteger(5);
-
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withInitializer((context) -> context.getBeanFactory().registerSingleton("atomix", node()))
+		.withInitializer((context) -> context.getBeanFactory().registerSingleton("atomix", SingleMember.atomix()))
 		.withBean("flaky", Flaky.class)
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class));
 
@@ -86,25 +72,6 @@ class JobOptionsTests {
 			assertThat(Duration.between(job.last().ended(), job.next())).hasHours(1);
 			jobs.runNow("option-17");
 			awaitOutcomes(jobs, "option-17", JobOutcome.SUCCEEDED, JobOutcome.FAILED);
-		});
-	}
-
-	@Test
-	void optionsWaitForTheFeatureLevel(CapturedOutput output) {
-		this.level.set(4);
-		this.runner.run((context) -> {
-			ClusterJobs jobs = context.getBean(ClusterJobs.class);
-			for (JobSchedule schedule : List.of(DAILY.maxAttempts(2), DAILY.endAt(Instant.MAX))) {
-				assertThatIllegalStateException()
-					.isThrownBy(() -> jobs.schedule("option-17", schedule, "flaky", new Tenant(17)))
-					.withMessageContainingAll("option-17", "feature level 5");
-			}
-			await().during(Duration.ofMillis(200))
-				.until(() -> new JobsHealthIndicator(jobs).health().toString().contains("feature level 5"));
-			assertThat(output).containsOnlyOnce("feature level 5");
-			assertThat(jobs.history("option-own")).isEmpty();
-			this.level.set(5);
-			awaitOutcomes(jobs, "option-own", JobOutcome.SUCCEEDED, JobOutcome.FAILED);
 		});
 	}
 
@@ -150,16 +117,6 @@ class JobOptionsTests {
 	void wrongAttributeFailsTheStart(String attribute, String value) {
 		this.runner.withPropertyValues(attribute + "=" + value)
 			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll(attribute, value));
-	}
-
-	private Atomix node() {
-		Session session = mock(Session.class,
-				withSettings().extraInterfaces(SchedulerProvider.class, CallerContext.Provider.class)
-					.defaultAnswer(AdditionalAnswers.delegatesTo(SingleMember.atomix().session())));
-		willAnswer((call) -> this.level.get()).given((SchedulerProvider) session).featureLevel();
-		Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(SingleMember.atomix()));
-		willReturn(session).given(node).session();
-		return node;
 	}
 
 	private static void awaitOutcomes(ClusterJobs jobs, String job, JobOutcome... newestFirst) {

@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,12 +139,13 @@ class MissingJobsTests {
 	}
 
 	@Test
-	void instancesOfEarlierReleasesMayHaveAnyJob() {
-		for (JobOffer offer : Arrays.asList(null, new JobOffer(Set.of(), Set.of(), null))) {
-			ClusterClock.Reading reading = new ClusterClock.Reading("old", Instant.EPOCH, false, offer, null);
-			assertThat(reading.mayHave("manual", null)).isTrue();
-			assertThat(reading.mayHave("digest-1", "digest")).isFalse();
-		}
+	void instanceWithTooManyJobsToTellMayHaveAnyButAReadingWithoutAnOfferHasNone() {
+		JobOffer untold = new JobOffer(Set.of(), Set.of(), null);
+		ClusterClock.Reading reading = new ClusterClock.Reading("busy", Instant.EPOCH, false, untold, null);
+		assertThat(reading.mayHave("manual", null)).isTrue();
+		assertThat(reading.mayHave("digest-1", "digest")).isFalse();
+		assertThat(new ClusterClock.Reading("left", Instant.EPOCH, false, null, null).mayHave("manual", null))
+			.isFalse();
 	}
 
 	private ClusterJobs startWithJobs(String profile) {

@@ -43,7 +43,6 @@ import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.apache.commons.logging.LogFactory;
@@ -294,13 +293,7 @@ class WorkTransferTests {
 		willReturn(admin).given(node).taskQueueAdmin();
 		WorkTransfer failing = new WorkTransfer(node, this.jobs);
 		String file = schedules(100) + TASK + "'content':1}\n" + END;
-		willThrow(new CommandRejectedException("feature level", 3)).willDoNothing()
-			.willThrow(new AtomixException("Gone"))
-			.given((TaskTransfer) admin)
-			.add(any(), any());
-		assertThatIllegalArgumentException().isThrownBy(() -> failing.importFrom(stream(file)))
-			.withMessageContainingAll("Line 101 ", "feature level");
-		assertThat(this.jobs.jobs()).isEmpty();
+		willThrow(new AtomixException("Gone")).given((TaskTransfer) admin).add(any(), any());
 		assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> failing.importFrom(stream(file)))
 			.withMessageContainingAll("100 lines", "line 101", "Gone");
 		assertThat(this.jobs.jobs()).hasSize(100);

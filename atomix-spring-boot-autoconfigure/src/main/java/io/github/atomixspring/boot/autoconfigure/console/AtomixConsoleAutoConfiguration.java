@@ -51,8 +51,7 @@ import org.springframework.context.annotation.Import;
  * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state and
  * those that are being retried, with their keys, their ordering keys, their failures and
  * the first 1,000 bytes of their payloads. It also finds a task by its exact key or its
- * ID. During a rolling update from an earlier release, finding and pausing can be refused
- * until the feature level has risen.
+ * ID.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.

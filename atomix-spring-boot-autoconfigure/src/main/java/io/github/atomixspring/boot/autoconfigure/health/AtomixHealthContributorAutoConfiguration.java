@@ -107,8 +107,6 @@ import org.springframework.context.annotation.Configuration;
  * has left.
  * <li>A task listener ignores its timeout, or a leadership callback blocks. The warning
  * goes away when the method ends.
- * <li>A task listener waits for a feature level. The warning goes away when the level
- * rises.
  * </ul>
  *
  * @since 0.1.0

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.PersistenceStatus;
@@ -142,8 +143,9 @@ class ClusterVerdictTests {
 
 	private static ClusterVerdict withNewcomer(Member member, @Nullable String leader, List<Member> members) {
 		NodeStatus joining = new NodeStatus("shop", "1", member.id(), NodeState.JOINING,
-				"It is being brought up to date", (leader != null) ? Role.FOLLOWER : Role.NONE, leader, 1, 9, 9, 3, -1,
-				null, members);
+				"It is being brought up to date", members, List.of(new PartitionStatus(0,
+						(leader != null) ? Role.FOLLOWER : Role.NONE, leader, 1, 9, 9, 3, -1, null)),
+				null, null);
 		ClusterReport report = new ClusterReport(List.of(running("a"), new MemberReport(member, joining, null)));
 		return ClusterVerdict.of(null, report, SessionState.CONNECTED, REGISTRY, archive(State.ON, 0), List.of(),
 				List.of());
@@ -164,8 +166,12 @@ class ClusterVerdictTests {
 	}
 
 	private static MemberReport running(String id) {
-		return new MemberReport(new Member(id, "127.0.0.1", 1), new NodeStatus("shop", "1", id, NodeState.RUNNING, null,
-				(id.equals("a")) ? Role.LEADER : Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null, List.of()), null);
+		return new MemberReport(new Member(id, "127.0.0.1", 1),
+				new NodeStatus(
+						"shop", "1", id, NodeState.RUNNING, null, List.of(), List.of(new PartitionStatus(0,
+								(id.equals("a")) ? Role.LEADER : Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null)),
+						null, null),
+				null);
 	}
 
 	private static ClusterVerdict withArchive(State state) {

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.spring.ProblemRegister;
@@ -86,8 +87,8 @@ class SeveralProblemsTests {
 	}
 
 	private static NodeStatus status(String id, String problem) {
-		return new NodeStatus("shop", "1", id, NodeState.RUNNING, problem, Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null,
-				List.of());
+		return new NodeStatus("shop", "1", id, NodeState.RUNNING, problem, List.of(),
+				List.of(new PartitionStatus(0, Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null)), null, null);
 	}
 
 }

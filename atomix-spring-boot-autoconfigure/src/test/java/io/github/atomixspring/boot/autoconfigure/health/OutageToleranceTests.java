@@ -25,6 +25,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
@@ -139,8 +140,9 @@ class OutageToleranceTests {
 	}
 
 	private void nodeIs(NodeState state, @Nullable String problem) {
-		given(this.node.status()).willReturn(new NodeStatus("shop", "1", "a", state, problem, Role.FOLLOWER,
-				(problem != null) ? null : "b", 1, 9, 9, 9, -1, null, List.of()));
+		given(this.node.status()).willReturn(new NodeStatus("shop", "1", "a", state, problem, List.of(),
+				List.of(new PartitionStatus(0, Role.FOLLOWER, (problem != null) ? null : "b", 1, 9, 9, 9, -1, null)),
+				null, null));
 	}
 
 	private void ownProblemIs(@Nullable ProblemKind kind) {
