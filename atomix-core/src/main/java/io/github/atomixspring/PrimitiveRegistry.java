@@ -78,7 +78,6 @@ import io.github.atomixspring.value.Values;
 /**
  * The instances of one node: one for each name, for as long as it is used.
  */
-@SuppressWarnings("deprecation")
 final class PrimitiveRegistry {
 
 	private static final int MAX_NAME = 256;

@@ -352,10 +352,9 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void typesForUsersSaySinceWhenTheyAre() throws IOException {
+	void typesForUsersSaySinceWhenTheyAre() {
 		for (Class<?> type : api().toList()) {
-			Path source = Path.of("src", "main", "java").resolve(type.getName().replace('.', '/') + ".java");
-			assertThat(Files.readString(source)).as(type.getName()).containsPattern("\\n \\* @since \\d");
+			assertThat(source(type)).as(type.getName()).containsPattern("\\n \\* @since \\d");
 		}
 	}
 
@@ -366,7 +365,12 @@ class ArchitectureTests {
 		return CLASSES.stream()
 			.filter((type) -> !type.getPackageName().startsWith(INTERNAL))
 			.filter((type) -> type.getModifiers().contains(JavaModifier.PUBLIC) && type.isTopLevelClass())
-			.map(JavaClass::reflect);
+			.<Class<?>>map(JavaClass::reflect)
+			.filter((type) -> !source(type).contains("\n * @hidden"));
+	}
+
+	private static String source(Class<?> type) {
+		return contentOf(Path.of("src", "main", "java", type.getName().replace('.', '/') + ".java").toFile());
 	}
 
 	private static boolean hasMethod(Class<?> type, String name) {

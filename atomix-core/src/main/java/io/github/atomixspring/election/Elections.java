@@ -21,13 +21,11 @@ import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes leader elections.
+ * <p>
+ * This is not API: applications get their primitives from {@code Atomix}.
  *
- * @since 0.1.0
- * @deprecated for this library only. Applications get their primitives from
- * {@code Atomix}.
  * @hidden
  */
-@Deprecated(since = "0.1.0")
 public final class Elections {
 
 	private Elections() {

@@ -24,13 +24,11 @@ import io.github.atomixspring.primitive.PrimitiveType;
 
 /**
  * Makes maps, counter maps and trees.
+ * <p>
+ * This is not API: applications get their primitives from {@code Atomix}.
  *
- * @since 0.1.0
- * @deprecated for this library only. Applications get their primitives from
- * {@code Atomix}.
  * @hidden
  */
-@Deprecated(since = "0.1.0")
 public final class Maps {
 
 	private Maps() {

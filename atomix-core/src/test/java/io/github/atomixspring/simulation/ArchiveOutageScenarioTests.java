@@ -47,7 +47,6 @@ import static org.awaitility.Awaitility.await;
 /**
  * Scripted scenarios in which the archive is slow or down.
  */
-@SuppressWarnings("deprecation")
 @Tag("full-length")
 class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 

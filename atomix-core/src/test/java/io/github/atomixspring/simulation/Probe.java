@@ -49,7 +49,6 @@ final class Probe {
 
 	private final CompletableFuture<LockHandle> grant;
 
-	@SuppressWarnings("deprecation")
 	Probe(ServerInstance instance) {
 		this.instance = instance;
 		instance.workload.stop();

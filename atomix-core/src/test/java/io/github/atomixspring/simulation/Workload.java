@@ -93,7 +93,6 @@ final class Workload {
 
 	private boolean stopped;
 
-	@SuppressWarnings("deprecation")
 	Workload(Instance instance, SessionClient session) {
 		this.instance = instance;
 		this.world = instance.world;

@@ -66,9 +66,7 @@ final class KnownProperties {
 			for (URL url : Collections.list(loader.getResources("META-INF/spring-configuration-metadata.json"))) {
 				try (InputStream stream = url.openStream()) {
 					for (JsonNode property : mapper.readTree(stream).path("properties")) {
-						if (!property.at("/deprecation/level").asString("").equals("error")) {
-							types.put(property.path("name").asString(), property.path("type").asString(""));
-						}
+						types.put(property.path("name").asString(), property.path("type").asString(""));
 					}
 				}
 			}

@@ -68,9 +68,6 @@ final class PropertyReference {
 	PropertyReference() throws IOException {
 		List<Property> properties = new ArrayList<>();
 		for (JsonNode property : metadata().get("properties")) {
-			if (property.at("/deprecation/level").asString("").equals("error")) {
-				continue;
-			}
 			String name = property.get("name").asString();
 			String type = property.get("type").asString();
 			Matcher group = GROUP.matcher(type);

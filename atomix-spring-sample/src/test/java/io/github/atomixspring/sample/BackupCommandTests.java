@@ -87,7 +87,7 @@ class BackupCommandTests {
 		assertThat(run("restore", "x", leader)).isZero();
 		assertThat(this.out.toString(StandardCharsets.UTF_8)).containsSubsequence("is RUNNING", "is DONE");
 		assertThat(run("restore", "x", leader)).isEqualTo(1);
-		assertThat(run("restore", "x", leader)).as("an earlier release").isEqualTo(1);
+		assertThat(run("restore", "x", leader)).as("a leader that shows no restore").isEqualTo(1);
 		assertThat(this.err.toString(StandardCharsets.UTF_8)).containsSubsequence("is FAILED", "It goes on");
 	}
 

@@ -155,7 +155,7 @@ public final class MapMessages {
 	 * Reads the number of entries. Answers {@link Result.Number}.
 	 *
 	 * @param target the map
-	 * @param usage whether to answer {@link Usage} instead. Earlier releases ignore it
+	 * @param usage whether to answer {@link Usage} instead
 	 */
 	@Kind(4)
 	public record Size(PrimitiveId target, boolean usage) implements Query {

@@ -38,7 +38,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link Declaration}.
  */
-@SuppressWarnings("deprecation")
 class DeclarationTests {
 
 	private static final MapOptions<String, String> LASTING = MapOptions.of(Codecs.strings(), Codecs.strings());

@@ -112,7 +112,6 @@ class DurabilityMarkTests {
 		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 	}
 
-	@SuppressWarnings("deprecation")
 	private DistributedGroup markedGroup() {
 		FakeSession node = node();
 		return MarkedPrimitives.bestEffort(() -> Groups.create(node, "discovery", GroupOptions.defaults(), () -> {
@@ -127,7 +126,6 @@ class DurabilityMarkTests {
 		return MarkedPrimitives.cache(() -> map(node, CACHE.name()));
 	}
 
-	@SuppressWarnings("deprecation")
 	private static DistributedMap<String, String> map(FakeSession node, String name) {
 		return Maps.create(node, name, OPTIONS, () -> {
 		});

@@ -54,7 +54,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Deployments that change the type of keys, or the order of their properties.
  */
-@SuppressWarnings("deprecation")
 class KeyCheckTests {
 
 	private static final String REMEDY = "@JsonPropertyOrder({\"id\", \"tenant\"})";

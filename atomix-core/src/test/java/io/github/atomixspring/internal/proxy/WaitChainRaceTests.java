@@ -58,7 +58,6 @@ import static org.awaitility.Awaitility.await;
  * something. Afterward nothing is held, and each element was received once or remains.
  */
 @Tag("full-length")
-@SuppressWarnings("deprecation")
 class WaitChainRaceTests {
 
 	private static final int ROUNDS = Iterations.of(3_000);

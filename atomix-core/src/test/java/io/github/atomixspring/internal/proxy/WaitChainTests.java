@@ -55,7 +55,6 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link WaitChain} and {@link WaitStage}, with a lock that another node holds.
  */
-@SuppressWarnings("deprecation")
 class WaitChainTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

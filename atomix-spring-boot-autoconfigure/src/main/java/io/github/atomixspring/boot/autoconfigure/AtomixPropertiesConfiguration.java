@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.boot.ForeignVariablesBindHandler;
+
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -35,7 +37,6 @@ import org.springframework.context.annotation.Import;
 public class AtomixPropertiesConfiguration {
 
 	@Bean
-	@SuppressWarnings("deprecation")
 	static ConfigurationPropertiesBindHandlerAdvisor atomixForeignVariablesAdvisor() {
 		return ForeignVariablesBindHandler::new;
 	}

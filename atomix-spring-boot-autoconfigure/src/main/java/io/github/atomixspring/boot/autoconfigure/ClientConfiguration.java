@@ -51,7 +51,6 @@ class ClientConfiguration {
 				TrainingRun::standInClient);
 	}
 
-	@SuppressWarnings("deprecation")
 	private static AtomixClient createClient(AtomixProperties properties, AtomixConnectionDetails connectionDetails,
 			NodeTls tls, AtomixThreads threads, @Nullable ClusterRegistry registryBean, Environment environment,
 			ObjectProvider<AtomixClientCustomizer> customizers) {

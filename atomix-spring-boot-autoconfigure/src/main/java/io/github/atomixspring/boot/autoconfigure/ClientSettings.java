@@ -27,13 +27,11 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /**
- * Creates clients from the properties.
+ * Creates clients from the properties. This is not API: it is public only for the import
+ * of configuration, which needs a client before there is a context.
  *
- * @since 0.1.0
- * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
- * of the auto-configuration
+ * @hidden
  */
-@Deprecated(since = "0.1.0")
 public final class ClientSettings {
 
 	private static final String DEFAULT_NAME = "client";
@@ -46,21 +44,6 @@ public final class ClientSettings {
 	/**
 	 * Returns a builder for a temporary client that is only used during startup, whatever
 	 * kind of node the application itself will have.
-	 * @param purpose what the client is for, which becomes part of its name
-	 * @param application the name of the application, or null
-	 * @param timeout how long the client waits for a response
-	 * @param bundles the SSL bundles that are available at that point
-	 * @return the builder
-	 * @throws InvalidConfigurationException if the configuration is invalid
-	 */
-	public static AtomixClient.Builder forStart(AtomixProperties properties, String purpose,
-			@Nullable String application, Duration timeout, SslBundles bundles) {
-		return forStart(properties, purpose, application, timeout, bundles, null);
-	}
-
-	/**
-	 * Returns a builder for such a temporary client, for an application that may have a
-	 * registry before it has beans.
 	 * @param purpose what the client is for, which becomes part of its name
 	 * @param application the name of the application, or null
 	 * @param timeout how long the client waits for a response

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.boot.ForeignVariablesBindHandler;
 import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -164,7 +165,6 @@ final class RegistrySettings {
 	 * Warns a replica without a registry if it looks as if it were meant to have one.
 	 * @param environment where they come from
 	 */
-	@SuppressWarnings("deprecation")
 	static void warnIfForgotten(AtomixProperties properties, Environment environment) {
 		if (properties.getCluster().getRegistry() == null && Binder.get(environment)
 			.bind("atomix.registry", Bindable.of(RegistryProperties.class),

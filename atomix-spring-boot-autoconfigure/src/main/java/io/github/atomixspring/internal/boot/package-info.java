@@ -15,7 +15,7 @@
  */
 
 /**
- * Conditions that the packages of the auto-configuration share.
+ * Conditions and bind handlers that the packages of the auto-configuration share.
  */
 @NullMarked
 package io.github.atomixspring.internal.boot;

@@ -105,7 +105,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	@Nullable Codec<?> codec(String cache) {
 		CachedMethod method = findDecidingMethod(cache);
 		if (method != null) {
-			// Where JSON works, nodes of earlier releases write it in spite of a bean.
+			// Where JSON works, the stored values are JSON, which a bean could not read.
 			boolean needsBean = new BeanCodecs(this.beanFactory).isDeclared(method.type())
 					&& method.findProblem(this.codecs) != null;
 			return needsBean ? this.codecs.forType(method.type()) : this.codecs.natural(method.type());

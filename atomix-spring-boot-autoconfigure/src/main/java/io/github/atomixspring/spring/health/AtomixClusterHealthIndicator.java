@@ -27,7 +27,6 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.StorageStatus;
-import io.github.atomixspring.internal.problem.Problems;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -58,25 +57,13 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 
 	private final Supplier<NodeStatus> status;
 
-	private final Supplier<@Nullable String> configurationProblem;
-
 	/**
 	 * Creates an indicator.
 	 * @param status supplies the status of the member
 	 */
 	public AtomixClusterHealthIndicator(Supplier<NodeStatus> status) {
-		this(status, () -> null);
-	}
-
-	/**
-	 * Creates an indicator that also reports configuration problems of a running member.
-	 * @param status supplies the status of the member
-	 * @param configurationProblem supplies the configuration problem, or null
-	 */
-	public AtomixClusterHealthIndicator(Supplier<NodeStatus> status, Supplier<@Nullable String> configurationProblem) {
 		super("Atomix cluster health check failed");
 		this.status = status;
-		this.configurationProblem = configurationProblem;
 	}
 
 	@Override
@@ -115,7 +102,7 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 			return;
 		}
 		builder.up();
-		String problem = new Problems().add(status.problem()).add(this.configurationProblem.get()).text();
+		String problem = status.problem();
 		if (problem != null) {
 			builder.withDetail("problem", problem);
 		}

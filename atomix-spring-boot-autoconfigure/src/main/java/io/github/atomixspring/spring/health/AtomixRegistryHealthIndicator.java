@@ -61,14 +61,6 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 	/**
 	 * Creates an indicator.
 	 * @param status supplies the status of the registry
-	 */
-	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status) {
-		this(status, Optional::empty);
-	}
-
-	/**
-	 * Creates an indicator for a node that can write automatic backups.
-	 * @param status supplies the status of the registry
 	 * @param backup supplies the last automatic backup of the node
 	 */
 	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status, Supplier<Optional<Path>> backup) {

@@ -206,7 +206,7 @@ public final class NameBudget {
 		return this.problem != null && this.problem.problem() != null;
 	}
 
-	boolean hasRoom(long entries, int keyLength) {
+	private boolean hasRoom(long entries, int keyLength) {
 		long bytesPerEntry = this.bytesPerName + Math.max(0, keyLength - USUAL_NAME_LENGTH);
 		return entries * bytesPerEntry < (long) this.maxNames * this.bytesPerName;
 	}

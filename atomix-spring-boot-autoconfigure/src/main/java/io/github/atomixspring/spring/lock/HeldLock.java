@@ -50,7 +50,6 @@ import org.springframework.util.Assert;
  *
  * @since 0.1.0
  */
-@SuppressWarnings("deprecation")
 public final class HeldLock {
 
 	private static final ThreadLocal<@Nullable HeldLock> current = new ThreadLocal<>();

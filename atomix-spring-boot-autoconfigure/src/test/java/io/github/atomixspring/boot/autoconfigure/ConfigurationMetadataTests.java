@@ -81,7 +81,6 @@ class ConfigurationMetadataTests {
 			.getInputStream()) {
 			JsonMapper.builder().build().readTree(input).path("properties").forEach(properties::add);
 		}
-		properties.removeIf((property) -> property.at("/deprecation/level").asString("").equals("error"));
 		return properties;
 	}
 

@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.spring.registration.StandingRegistration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -127,16 +126,14 @@ class RetryingRegistrationTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
-	void deprecatedShellReleasesWhatIsRegisteredAfterItsClose() {
-		StandingRegistration<String> standing = new StandingRegistration<>("Listener", this::register, this::release);
-		standing.open();
-		CompletableFuture<Void> closed = standing.close();
+	void whatIsRegisteredAfterTheCloseIsReleased() {
+		this.registration.open();
+		CompletableFuture<Void> closed = this.registration.close();
 		assertThat(closed).isNotDone();
 		this.attempts.remove().complete("late");
 		assertThat(closed).isCompleted();
 		assertThat(this.released).containsExactly("late");
-		assertThat(standing.isRegistered()).isFalse();
+		assertThat(this.registration.isRegistered()).isFalse();
 	}
 
 	private CompletableFuture<String> register() {

@@ -334,13 +334,13 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
-	void evictionsOfATransactionTravelInOneMessageThatEarlierReleasesTakeAsAClear() {
+	void evictionsOfATransactionTravelInOneMessage() {
 		List.of(0, 499, "other").forEach((key) -> this.there.get(key, () -> 1));
 		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
 		try (Registration subscription = earlierTopic().subscribeLeased(messages::add)) {
 			this.transactions
 				.executeWithoutResult((status) -> IntStream.range(0, 1000).forEach((i) -> this.cache.evict(i % 500)));
-			assertThat(messages).singleElement().satisfies((message) -> assertThat(message.key()).isNull());
+			assertThat(messages).singleElement().satisfies((message) -> assertThat(message.keys()).hasSize(500));
 		}
 		assertThat(this.otherCache.get(0)).isNull();
 		assertThat(this.otherCache.get(499)).isNull();
@@ -369,20 +369,22 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
-	void singleKeysTravelToAndFromEarlierReleases() throws InterruptedException {
+	void singleKeysTravelToAndFromBe10f07d() throws InterruptedException {
 		byte[] tea = "stea".getBytes(StandardCharsets.UTF_8);
 		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
 		try (Registration subscription = earlierTopic().subscribeLeased(messages::add)) {
 			this.cache.evict("tea");
 			this.cache.put("tea", 1);
 			this.transactions.executeWithoutResult((status) -> List.of("tea", "tea").forEach(this.cache::evict));
-			assertThat(messages).extracting(EarlierEviction::key).containsExactly(tea, tea, tea);
+			assertThat(messages).flatExtracting(EarlierEviction::keys)
+				.extracting(EarlierKey::bytes)
+				.containsExactly(tea, tea, tea);
 		}
 		List.of("tea", "milk").forEach((key) -> this.here.get(key, () -> 1));
-		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", tea));
+		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", tea, null, null));
 		assertThat(this.cache.get("tea")).isNull();
 		assertThat(this.cache.get("milk")).isNotNull();
-		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", null));
+		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", null, null, null));
 		assertThat(this.cache.get("milk")).isNull();
 	}
 
@@ -502,9 +504,12 @@ class CoherentCacheManagerTests {
 	}
 
 	/**
-	 * The message as earlier releases send and read it.
+	 * The message as release be10f07d sends and reads it.
 	 */
-	record EarlierEviction(UUID sender, String cache, byte[] key) {
+	record EarlierEviction(UUID sender, String cache, byte[] key, List<EarlierKey> keys, String ownName) {
+	}
+
+	record EarlierKey(byte[] bytes, UUID fingerprint) {
 	}
 
 	@Configuration(proxyBeanMethods = false)

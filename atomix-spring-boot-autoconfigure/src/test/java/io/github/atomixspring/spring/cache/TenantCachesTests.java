@@ -412,7 +412,7 @@ class TenantCachesTests extends AbstractWrappedCacheTests {
 	}
 
 	@Test
-	void renamedCacheExchangesEvictionsWithEarlierReleases() throws InterruptedException {
+	void renamedCacheExchangesEvictionsUnderTheNameThatWasAskedFor() throws InterruptedException {
 		Cache cache = wrap(withoutTenants("renamed")).getCache("prices");
 		DistributedTopic<EarlierEviction> earlier = cluster.client("earlier").topic(this.topic, EarlierEviction.class);
 		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
@@ -421,7 +421,7 @@ class TenantCachesTests extends AbstractWrappedCacheTests {
 		}
 		assertThat(messages).extracting(EarlierEviction::cache).containsExactly("prices");
 		cache.get("tea", () -> 1);
-		earlier.publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", messages.get(0).key()));
+		earlier.publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", null, messages.get(0).keys(), null));
 		assertThat(cache.get("tea")).isNull();
 	}
 

@@ -96,9 +96,8 @@ class RoundTripTests implements OperationObserver {
 			this.time.addAndGet(Duration.ofSeconds((call == 10) ? 120 : 0).toNanos());
 			callEach(limiter, 3000);
 		}
-		// The blocks have 1, 1, 20 and 20 permits. After the pause, the limiter also
-		// looks for earlier releases.
-		assertThat(this.trips.size()).isLessThanOrEqualTo(4 * 3000 + 1);
+		// The blocks have 1, 1, 20 and 20 permits.
+		assertThat(this.trips.size()).isLessThanOrEqualTo(4 * 3000);
 	}
 
 	@Test
@@ -167,7 +166,7 @@ class RoundTripTests implements OperationObserver {
 		return IntStream.range(0, calls).filter((i) -> limiter.tryAcquire(name, Duration.ZERO).join()).count();
 	}
 
-	// The first call of a limiter also looks for earlier releases.
+	// The first call of a limiter also looks for permits in the first format.
 	private RateLimiter limiter(Rate rate) {
 		RateLimiter limiter = new RateLimiter(node(Map.of()), rate);
 		permitted(limiter, "first", 1);

@@ -23,12 +23,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.session.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,26 +45,21 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
 /**
- * Tests what rate limits keep in the cluster, also beside an earlier release.
+ * Tests what rate limits keep in the cluster.
  */
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
 class SlidingWindowTests {
 
 	private static final Rate RATE = Rate.of(10, Duration.ofHours(1));
 
-	private final AtomicInteger lowestRevision = new AtomicInteger(1);
+	private final AtomicLong sessionId = new AtomicLong(1);
 
 	private final Atomix atomix = withOwnMaps();
 
 	private final DistributedMap<Long, byte[]> windows = this.atomix.map(SlidingWindow.MAP, Long.class, byte[].class);
 
-	private final DistributedMap<String, Integer> legacy = this.atomix.map("atomix:rate-limits", String.class,
+	private final DistributedMap<String, Integer> slots = this.atomix.map("atomix:rate-limits", String.class,
 			Integer.class);
-
-	@Test
-	void nodesOfThisReleaseUseThePresentFormat() {
-		assertThat(SingleMember.atomix().lowestRevision().join()).isPositive();
-	}
 
 	@Test
 	void nameTakesOneSmallEntryHoweverLongItIs() {
@@ -71,7 +67,7 @@ class SlidingWindowTests {
 		assertThat(this.windows.entrySet()).filteredOn((entry) -> entry.getKey() < 0)
 			.singleElement()
 			.satisfies((entry) -> assertThat(entry.getValue()).hasSizeLessThanOrEqualTo(30));
-		assertThat(this.legacy).isEmpty();
+		assertThat(this.slots).isEmpty();
 	}
 
 	@Test
@@ -130,36 +126,31 @@ class SlidingWindowTests {
 	}
 
 	@Test
-	void limitIsSharedWithAnEarlierReleaseThatHasASession() {
-		this.lowestRevision.set(0);
-		RateLimiter limiter = new RateLimiter(this.atomix, RATE);
-		assertThat(permitted(limiter, "a", 4)).isEqualTo(4);
-		assertThat(permittedByEarlierRelease("a", 3)).isEqualTo(3);
-		assertThat(permitted(limiter, "a", 10)).isEqualTo(3);
-		assertThat(permittedByEarlierRelease("a", 3)).isZero();
-	}
-
-	@Test
-	void permitsOfAnEarlierReleaseCountAfterItHasLeft() {
-		assertThat(permittedByEarlierRelease("a", 7)).isEqualTo(7);
+	void permitsInTheFirstFormatCountUntilTheyExpire() {
+		storeInFirstFormat("a", 7);
 		assertThat(permitted(new RateLimiter(this.atomix, RATE), "a", 10)).isEqualTo(3);
-		assertThat(this.legacy).hasSize(7);
+		assertThat(permitted(new RateLimiter(this.atomix, RATE), "b", 12)).isEqualTo(10);
+		assertThat(this.slots).hasSize(7);
+		this.slots.clear();
+		assertThat(permitted(new RateLimiter(this.atomix, RATE), "a", 10)).isEqualTo(7);
 	}
 
 	@Test
-	void permitsAreMovedForAnEarlierReleaseThatComesBack() {
-		assertThat(permitted(new RateLimiter(this.atomix, RATE), "a", 6)).isEqualTo(6);
-		this.lowestRevision.set(0);
-		assertThat(permitted(new RateLimiter(this.atomix, RATE), "a", 1)).isOne();
-		assertThat(permittedByEarlierRelease("a", 10)).isEqualTo(3);
+	void permitsInTheFirstFormatCountAfterARestore() {
+		RateLimiter limiter = new RateLimiter(this.atomix, RATE);
+		assertThat(permitted(limiter, "b", 1)).isOne();
+		storeInFirstFormat("a", 7);
+		this.sessionId.incrementAndGet();
+		assertThat(permitted(limiter, "a", 10)).isEqualTo(3);
 	}
 
 	@Test
-	void formatOfAnEarlierReleaseIsWithinTheBudgetToo() {
-		this.lowestRevision.set(0);
-		assertThat(permittedByEarlierRelease("a", 5)).isEqualTo(5);
-		assertThat(permitted(limiter(5, NameBudget.WhenFull.REJECT), "a", 10)).isEqualTo(5);
-		assertThat(this.legacy).hasSize(5);
+	void nameInTheFirstFormatIsKnownToTheBudget() {
+		storeInFirstFormat("a", 5);
+		RateLimiter limiter = limiter(1, NameBudget.WhenFull.REJECT);
+		assertThat(permitted(limiter, "b", 1)).isOne();
+		assertThat(permitted(limiter, "a", 10)).isEqualTo(5);
+		assertThat(permitted(limiter, "c", 1)).isZero();
 	}
 
 	private RateLimiter limiter(int maxNames, NameBudget.WhenFull whenFull) {
@@ -170,12 +161,9 @@ class SlidingWindowTests {
 		return IntStream.range(0, calls).filter((i) -> limiter.tryAcquire(name, Duration.ZERO).join()).count();
 	}
 
-	// With a limit of 10, such a release has 10 entries of one permit each.
-	private long permittedByEarlierRelease(String name, int calls) {
-		return IntStream.range(0, calls)
-			.filter((call) -> IntStream.range(0, 10)
-				.anyMatch((slot) -> this.legacy.putIfAbsent(name + "/3600000/" + slot, 1, RATE.period()) == null))
-			.count();
+	// With a limit of 10, that format has up to 10 entries of one permit each.
+	private void storeInFirstFormat(String name, int permits) {
+		IntStream.range(0, permits).forEach((slot) -> this.slots.put(name + "/3600000/" + slot, 1, RATE.period()));
 	}
 
 	private Atomix withOwnMaps() {
@@ -183,7 +171,9 @@ class SlidingWindowTests {
 		Atomix node = mock(Atomix.class, withSettings().stubOnly());
 		given(node.map(any(), any(), any())).willAnswer((call) -> SingleMember.atomix()
 			.map(prefix + call.getArgument(0), call.<Class<?>>getArgument(1), call.<Class<?>>getArgument(2)));
-		given(node.lowestRevision()).willAnswer((call) -> CompletableFuture.completedFuture(this.lowestRevision.get()));
+		Session session = mock(Session.class, withSettings().stubOnly());
+		given(session.id()).willAnswer((call) -> this.sessionId.get());
+		given(node.session()).willReturn(session);
 		return node;
 	}
 

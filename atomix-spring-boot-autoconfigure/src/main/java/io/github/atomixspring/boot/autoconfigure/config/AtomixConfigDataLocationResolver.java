@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.ClientSettings;
-import io.github.atomixspring.boot.autoconfigure.ForeignVariablesBindHandler;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.boot.ForeignVariablesBindHandler;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -113,7 +113,6 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	 * Prepares the loading, if anything is to be imported. Otherwise the resources stay
 	 * empty.
 	 */
-	@SuppressWarnings("deprecation")
 	private void prepare(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		Binder binder = context.getBinder();
 		ConfigurableBootstrapContext bootstrap = context.getBootstrapContext();
@@ -168,7 +167,6 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 		return bundles;
 	}
 
-	@SuppressWarnings("deprecation")
 	private static Supplier<AtomixClient> clients(AtomixProperties atomix, AtomixConfigProperties config,
 			@Nullable String application, SslBundles bundles, @Nullable ClusterRegistry registry) {
 		Duration timeout = config.getTimeout();

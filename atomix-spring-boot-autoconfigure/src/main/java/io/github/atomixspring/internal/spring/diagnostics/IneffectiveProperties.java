@@ -51,7 +51,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 	private static final String CAFFEINE_SPEC = "spring.cache.caffeine.spec";
 
 	private static final Pattern FOR_BOTH_CACHES = Pattern
-		.compile(".*\\.(blocking-futures|immediate-puts|keep-on-rollback|load-timeout)");
+		.compile(".*\\.(blocking-futures|keep-on-rollback|load-timeout)");
 
 	private static final Pattern MAP_KEY = Pattern
 		.compile("(atomix\\.(?:cache\\.caches|[\\w-]+))\\.([^.\\[]+)(\\..*)?");

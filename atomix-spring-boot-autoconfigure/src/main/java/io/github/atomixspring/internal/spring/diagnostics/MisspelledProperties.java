@@ -67,7 +67,6 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		check((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0, beanFactory::containsBean,
-				Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()),
 				Launch.of(beanFactory) == Launch.TEST)
 			.forEach(logger::warn);
 	}
@@ -75,15 +74,14 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	/**
 	 * Checks the properties, and throws at a mistake.
 	 * @param isBound tells whether the application binds a class of properties
-	 * @param loader has the configuration metadata
 	 * @return the warnings
 	 */
-	List<String> check(Predicate<Class<?>> isBound, Predicate<String> hasBean, ClassLoader loader, boolean inTest) {
+	List<String> check(Predicate<Class<?>> isBound, Predicate<String> hasBean, boolean inTest) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
 		PropertyNames known = new PropertyNames(this.root, sources);
 		List<String> warnings = new ArrayList<>(
-				new UnknownProperties(this.environment, sources, known, loader).check(this.violation));
+				new UnknownProperties(this.environment, sources, known).check(this.violation));
 		MistakenValues values = new MistakenValues(this.environment, this.violation);
 		// A build or a test lacks the variables of the deployment.
 		boolean deployed = !TrainingRun.isBuild() && Switches.isOn(this.environment, "atomix.enabled", true);

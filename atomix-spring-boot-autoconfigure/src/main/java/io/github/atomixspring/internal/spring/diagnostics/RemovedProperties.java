@@ -16,47 +16,24 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.boot.json.JsonParserFactory;
-import org.springframework.core.io.UrlResource;
-
 /**
- * The properties that the configuration metadata deprecates with the level {@code error},
- * which is also how an IDE learns of them. A {@code *} in a name stands for the key of a
- * map.
+ * The properties that no longer exist, with what to do instead. A {@code *} in a name
+ * stands for the key of a map.
  */
 final class RemovedProperties {
 
-	private static final String METADATA = "META-INF/additional-spring-configuration-metadata.json";
+	private static final Map<String, String> REMEDIES = Map.of("atomix.cache.caches.*.immediate-puts",
+			"Use 'keep-on-rollback' instead, since either all values of a cache follow the transaction or none do",
+			"atomix.cache.allow-incomplete-entities",
+			"Annotate each field that a hit may lack with @NotStored, from io.github.atomixspring.codec",
+			"atomix.serialization.store-write-only",
+			"Annotate each hidden field that is to be stored with @Stored, from io.github.atomixspring.codec");
 
-	private final List<Map<?, ?>> properties = new ArrayList<>();
-
-	RemovedProperties(ClassLoader loader) {
-		try {
-			for (URL file : Collections.list(loader.getResources(METADATA))) {
-				String json = new UrlResource(file).getContentAsString(StandardCharsets.UTF_8);
-				if (json.contains("\"atomix.")
-						&& JsonParserFactory.getJsonParser().parseMap(json).get("properties") instanceof List<?> all) {
-					all.forEach((property) -> this.properties.add((Map<?, ?>) property));
-				}
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(METADATA + " cannot be read", ex);
-		}
+	private RemovedProperties() {
 	}
 
 	/**
@@ -64,24 +41,16 @@ final class RemovedProperties {
 	 * @param variable its name, in the form of an environment variable
 	 * @return nothing if there has never been such a property
 	 */
-	Optional<String> adviceFor(String variable) {
-		return this.properties.stream()
-			.map((property) -> advice(property, variable))
-			.filter(Objects::nonNull)
-			.findFirst();
+	static Optional<String> adviceFor(String variable) {
+		return REMEDIES.keySet()
+			.stream()
+			.filter((name) -> variable.replaceAll("\\W+", "_").matches(pattern(name)))
+			.findFirst()
+			.map((name) -> "Remove '" + name + "'. " + REMEDIES.get(name));
 	}
 
-	private static @Nullable String advice(Map<?, ?> property, String variable) {
-		String name = String.valueOf(property.get("name"));
-		String pattern = name.toUpperCase(Locale.ROOT).replace("-", "_?").replace('.', '_').replace("*", ".+");
-		if (!(property.get("deprecation") instanceof Map<?, ?> deprecation) || !"error".equals(deprecation.get("level"))
-				|| !variable.replaceAll("\\W+", "_").matches(pattern + "(_.*)?")) {
-			return null;
-		}
-		Object replacement = deprecation.get("replacement");
-		Object reason = deprecation.get("reason");
-		return ((reason != null) ? reason + " " : "")
-				+ ((replacement != null) ? "Use '" + replacement + "' instead of '" : "Remove '") + name + "'";
+	private static String pattern(String name) {
+		return name.toUpperCase(Locale.ROOT).replace("-", "_?").replace('.', '_').replace("*", ".+");
 	}
 
 }

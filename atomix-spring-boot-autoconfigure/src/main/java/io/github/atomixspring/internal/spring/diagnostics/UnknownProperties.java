@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -46,7 +45,6 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ObjectUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Refuses the names under {@code atomix} that are no property. Environment variables and
@@ -77,18 +75,15 @@ final class UnknownProperties {
 
 	private final PropertyNames known;
 
-	private final Supplier<RemovedProperties> removed;
-
 	private final Map<String, Unknown> refused = new TreeMap<>();
 
 	private final Set<String> warnings = new TreeSet<>();
 
 	UnknownProperties(ConfigurableEnvironment environment, List<ConfigurationPropertySource> sources,
-			PropertyNames known, ClassLoader loader) {
+			PropertyNames known) {
 		this.environment = environment;
 		this.sources = sources;
 		this.known = known;
-		this.removed = SingletonSupplier.of(() -> new RemovedProperties(loader));
 	}
 
 	/**
@@ -179,7 +174,7 @@ final class UnknownProperties {
 	}
 
 	private void judge(String name, String variable, ConfigurationProperty property, boolean shared, String advice) {
-		Optional<String> removal = this.removed.get().adviceFor(variable);
+		Optional<String> removal = RemovedProperties.adviceFor(variable);
 		if (removal.isPresent()) {
 			this.refused.put(name, new Unknown(hidden(property), "this property has been removed", removal.get()));
 			return;

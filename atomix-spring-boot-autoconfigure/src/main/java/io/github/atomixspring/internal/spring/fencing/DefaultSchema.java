@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The schema in which the fence table was found at the start. It stands in for the schema
- * of a tenant that has no such table. A tenant's own table comes first, because instances
- * of earlier releases lock their rows there.
+ * of a tenant that has no such table. A tenant's own table comes first, because it holds
+ * that tenant's tokens and completions.
  *
  * @param name the name of the schema, which MySQL calls a database
  * @param table the name of the table, without a schema

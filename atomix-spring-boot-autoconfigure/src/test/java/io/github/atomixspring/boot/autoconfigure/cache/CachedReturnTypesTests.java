@@ -126,17 +126,17 @@ class CachedReturnTypesTests {
 	}
 
 	@Test
-	void simpleValuesAreSharedWithEarlierReleases() {
-		Cache earlier = AtomixCacheManager.builder(cluster.node()).prefix(this.prefix).build().getCache("catalog");
-		earlier.put("old", "tea");
+	void simpleValuesAreSharedWithACacheThatKnowsNoReturnTypes() {
+		Cache plain = AtomixCacheManager.builder(cluster.node()).prefix(this.prefix).build().getCache("catalog");
+		plain.put("old", "tea");
 		this.contextRunner.withBean(Catalog.class).run((context) -> {
 			Catalog catalog = context.getBean(Catalog.class);
 			assertThat(catalog.text("old", null)).isEqualTo("tea");
 			catalog.text("new", "milk");
 			catalog.shape("shape", new Circle(1));
 		});
-		assertThat(earlier.get("new", String.class)).isEqualTo("milk");
-		assertThat(earlier.get("shape")).isNull();
+		assertThat(plain.get("new", String.class)).isEqualTo("milk");
+		assertThat(plain.get("shape")).isNull();
 	}
 
 	@Test

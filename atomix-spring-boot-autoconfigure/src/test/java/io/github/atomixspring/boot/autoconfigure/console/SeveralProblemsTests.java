@@ -33,7 +33,6 @@ import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
-import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,12 +65,6 @@ class SeveralProblemsTests {
 		assertThat(problems(away, status("a", "Paused: Connection refused. Also: disk"),
 				status("b", "Waiting: Connection refused. Also: heap")))
 			.containsExactly("disk", "Instance 'b': heap");
-	}
-
-	@Test
-	void healthShowsTheProblemOfTheConfigurationBesideThatOfTheMember() {
-		assertThat(new AtomixClusterHealthIndicator(() -> status("a", "disk"), () -> "single").health().getDetails())
-			.containsEntry("problem", "disk. Also: single");
 	}
 
 	private static List<String> problems(RegistryStatus registry, NodeStatus... members) {

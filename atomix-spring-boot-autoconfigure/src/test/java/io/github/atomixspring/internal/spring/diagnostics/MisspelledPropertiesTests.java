@@ -16,11 +16,6 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +23,6 @@ import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,8 +43,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class MisspelledPropertiesTests {
 
 	private final StandardEnvironment environment = new StandardEnvironment();
-
-	private ClassLoader loader = getClass().getClassLoader();
 
 	@ParameterizedTest
 	@CsvSource({ "ATOMIX_CLUSTER_MEMBER, ATOMIX_CLUSTER_MEMBERS", "atomix_cluster_memebrs, ATOMIX_CLUSTER_MEMBERS",
@@ -83,28 +75,19 @@ class MisspelledPropertiesTests {
 		assertRefused(() -> find("ATOMIX_CLUSTER_NAM", "shop"), "ATOMIX_CLUSTER_NAM", "ATOMIX_CLUSTER_NAME");
 	}
 
-	@Test
-	void immediatePutsOfACacheNamesItsReplacement() {
-		TestPropertyValues.of("atomix.cache.caches.logins.immediate-puts=true").applyTo(this.environment);
-		assertRefused(() -> find("A", "x"), "atomix.cache.caches.logins.immediate-puts", "keep-on-rollback");
+	@ParameterizedTest
+	@CsvSource({ "atomix.cache.caches.logins.immediate-puts, keep-on-rollback",
+			"atomix.cache.caches[a.b].immediate-puts, keep-on-rollback",
+			"atomix.cache.allow-incomplete-entities, @NotStored", "atomix.serialization.store-write-only, @Stored" })
+	void removedPropertyIsRefusedWithItsRemedy(String name, String remedy) {
+		TestPropertyValues.of(name + "=true").applyTo(this.environment);
+		assertRefused(() -> find("A", "x"), name, remedy);
 	}
 
-	@Test
-	void removedPropertyIsRefusedWithItsReplacement(@TempDir Path directory) throws IOException {
-		Files.writeString(
-				Files.createDirectory(directory.resolve("META-INF"))
-					.resolve("additional-spring-configuration-metadata.json"),
-				"""
-						{ "properties": [
-						  { "name": "atomix.old-way", "deprecation": { "level": "error", "replacement": "atomix.mode" } },
-						  { "name": "atomix.maps.*.old-way", "deprecation": { "level": "error", "reason": "It is automatic." } }
-						] }""");
-		try (URLClassLoader metadata = new URLClassLoader(new URL[] { directory.toUri().toURL() }, this.loader)) {
-			this.loader = metadata;
-			assertRefused(() -> find("ATOMIX_OLDWAY", "x"), "ATOMIX_OLDWAY", "Use 'atomix.mode' instead");
-			TestPropertyValues.of("atomix.maps[a.b].oldWay=x").applyTo(this.environment);
-			assertRefused(() -> find("A", "x"), "atomix.maps[a.b].oldway", "It is automatic. Remove");
-		}
+	@ParameterizedTest
+	@ValueSource(strings = { "ATOMIX_SERIALIZATION_STOREWRITEONLY", "ATOMIX_SERIALIZATION_STORE_WRITE_ONLY" })
+	void variableOfARemovedPropertyIsRefusedWithItsRemedy(String variable) {
+		assertRefused(() -> find(variable, "true"), variable, "@Stored");
 	}
 
 	@ParameterizedTest
@@ -171,7 +154,7 @@ class MisspelledPropertiesTests {
 		TestPropertyValues.of(properties.split(" ")).applyTo(this.environment);
 		ThrowingCallable check = () -> new MisspelledProperties(this.environment, AtomixProperties.class,
 				InvalidConfigurationException::new)
-			.check((type) -> true, manager::equals, this.loader, false);
+			.check((type) -> true, manager::equals, false);
 		if (remedy == null) {
 			assertThatNoException().isThrownBy(check);
 		}
@@ -197,7 +180,7 @@ class MisspelledPropertiesTests {
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
 		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
-			.check((type) -> true, (bean) -> bean.endsWith("CacheManager"), this.loader, false);
+			.check((type) -> true, (bean) -> bean.endsWith("CacheManager"), false);
 	}
 
 }

@@ -42,7 +42,7 @@ import org.springframework.util.ClassUtils;
  * <p>
  * The bytes never load a class: they are read only as a return type, or as a class of
  * which this node has stored a value itself. Simple values have the bytes of
- * {@link SimpleTypeCodec}, which earlier releases use for such a cache.
+ * {@link SimpleTypeCodec}, which a cache without known return types uses.
  */
 public final class ReturnTypesCodec implements Codec<Object> {
 

@@ -61,7 +61,7 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
  */
 public final class Evictions {
 
-	/** Earlier releases ignore this name, as they do any cache that they lack. */
+	/** The name under which a message clears all caches. */
 	public static final String ALL_CACHES = "*";
 
 	/** The advice for an application whose tenants miss evictions. */
@@ -386,15 +386,14 @@ public final class Evictions {
 	}
 
 	/**
-	 * The message. Nodes of earlier releases neither send nor read {@code keys}, so they
-	 * clear the cache for a message with several.
+	 * The message.
 	 *
 	 * @param sender the manager that has evicted already
 	 * @param cache the name of the cache
-	 * @param key the key if there is exactly one, or null
-	 * @param keys the keys, or null if {@code key} is sufficient
+	 * @param key a single key, as release be10f07d sends it, or else null
+	 * @param keys the keys, or null if {@code key} has the only one or all are evicted
 	 * @param ownName the name that the cache gives itself if that differs, such as one
-	 * with a tenant. Earlier releases neither send nor read it
+	 * with a tenant
 	 * @param died true if this is the will of a dead instance, and otherwise null
 	 */
 	public record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys,
@@ -411,14 +410,9 @@ public final class Evictions {
 		private static final int KEY_OVERHEAD = 50;
 
 		static Eviction of(UUID sender, String cache, @Nullable List<Key> keys) {
-			if (keys == null || keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() > MAX_BYTES) {
-				return new Eviction(sender, cache, null, null, null, null);
-			}
-			if (keys.size() != 1) {
-				return new Eviction(sender, cache, null, keys, null, null);
-			}
-			Key only = keys.get(0);
-			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null, null, null);
+			boolean fits = keys != null
+					&& keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() <= MAX_BYTES;
+			return new Eviction(sender, cache, null, (fits) ? keys : null, null, null);
 		}
 
 		Eviction from(String name) {

@@ -14,10 +14,12 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure;
+package io.github.atomixspring.internal.boot;
 
 import java.util.Map;
 
+import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
+import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +43,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ForeignVariablesBindHandler}.
  */
 @ExtendWith(OutputCaptureExtension.class)
-@SuppressWarnings("deprecation")
 class ForeignVariablesBindHandlerTests {
 
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure;
+package io.github.atomixspring.internal.boot;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,12 +42,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * properties. For example, {@code ATOMIX_CONFIG} with the path of a file may belong to
  * the script that starts the application. In other property sources such a value is an
  * error, unless it is empty.
- *
- * @since 0.1.0
- * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
- * of the auto-configuration
  */
-@Deprecated(since = "0.1.0")
 public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 
 	private static final Log logger = LogFactory.getLog(ForeignVariablesBindHandler.class);
