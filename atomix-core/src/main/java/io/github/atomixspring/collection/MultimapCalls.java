@@ -40,7 +40,7 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.KeyedCommands;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
@@ -182,9 +182,9 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 				(checked) -> channel.submit(toCommand(checked.key(), checked.values(), command), result));
 	}
 
-	private KeyedCommand toCommand(EncodedKey key, List<EncodedKey> ofKey,
+	private Command toCommand(EncodedKey key, List<EncodedKey> ofKey,
 			BiFunction<byte[], List<byte[]>, Command> command) {
-		return KeyedCommand.of(this.operations.id(), List.of(key), ofKey,
+		return KeyedCommands.of(this.operations.id(), List.of(key), ofKey,
 				(bytes, values) -> command.apply(bytes.get(0), values));
 	}
 

@@ -35,7 +35,6 @@ import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
@@ -171,7 +170,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	public CompletableFuture<Boolean> addAll(Collection<? extends E> elements) {
 		Chunks<byte[]> parts = Chunks.of(this.operations, elements, this.encoding);
 		return this.operations.expose(parts
-			.write(new Chunks.Write("addAll", true, this::requireRoom), (part) -> new KeyedCommand(toOffer(part), null),
+			.write(new Chunks.Write("addAll", true, this::requireRoom), (part) -> toOffer(part),
 					(channel, part) -> channel.flag(toOffer(part)).thenApply(QueueCalls::requireAdded))
 			.thenApply((added) -> true)
 			.exceptionallyCompose((failure) -> (AtomixException.unwrap(failure) instanceof QueueFullException)

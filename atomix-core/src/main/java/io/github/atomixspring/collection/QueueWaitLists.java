@@ -189,13 +189,7 @@ final class QueueWaitLists {
 	 */
 	void onEvent(Event event) {
 		if (event instanceof QueueMessages.Granted granted) {
-			byte[] element = granted.element();
-			if (element != null) {
-				this.takes.granted(granted.number(), element);
-			}
-			else {
-				this.puts.granted(granted.number(), true);
-			}
+			this.puts.granted(granted.number(), true);
 		}
 		else if (event instanceof QueueMessages.Ready ready) {
 			this.takes.collect(ready.number());

@@ -41,7 +41,7 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.KeyedCommands;
 import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -313,13 +313,13 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	private CompletableFuture<Boolean> flag(OperationChannel channel, List<EncodedKey> part,
 			Function<List<byte[]>, Command> command) {
 		return withChecked(channel, part, ReadConsistency.LINEARIZABLE,
-				(checked) -> channel.flag(KeyedCommand.of(channel.id(), checked, command)));
+				(checked) -> channel.flag(KeyedCommands.of(channel.id(), checked, command)));
 	}
 
 	private CompletableFuture<Boolean> write(Chunks.Write write, Collection<? extends E> elements,
 			Function<List<byte[]>, Command> command) {
 		return this.operations.expose(Chunks.ofKeys(this.operations, elements, this.encoding)
-			.write(write, (part) -> KeyedCommand.of(this.operations.id(), part, command),
+			.write(write, (part) -> KeyedCommands.of(this.operations.id(), part, command),
 					(channel, part) -> flag(channel, part, command))
 			.thenApply((changed) -> changed.contains(true)));
 	}

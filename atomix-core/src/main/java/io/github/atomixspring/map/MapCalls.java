@@ -50,7 +50,7 @@ import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ExpectedValue;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.KeyedCommands;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
@@ -183,7 +183,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, int valueBytes,
 			Function<byte[], Command> command, Class<R> result) {
 		return withKeys(List.of(key), valueBytes, ReadConsistency.LINEARIZABLE, (checked) -> this.operations
-			.submit(KeyedCommand.of(this.operations.id(), checked.get(0), command), result));
+			.submit(KeyedCommands.of(this.operations.id(), checked.get(0), command), result));
 	}
 
 	private byte[] encodeValue(V value) {
@@ -209,8 +209,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 				: null;
 		// The near cache looks a key up by its current encoding. If the entry may be
 		// stored under another encoding, only the cluster can answer.
-		boolean former = (cell == NearCache.ABSENT) ? !this.keys.isExact() && encodeKey(key).hasOtherBytes()
-				: cell != null && this.keys.isAmbiguous(key);
+		boolean former = cell == NearCache.ABSENT && !this.keys.isExact() && encodeKey(key).hasOtherBytes();
 		return former ? null : cell;
 	}
 
@@ -523,8 +522,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return part.stream().map(EncodedEntry::key).toList();
 	}
 
-	private KeyedCommand toPutAll(List<EncodedKey> keys, List<EncodedEntry> part, long timeToLive) {
-		return KeyedCommand.of(this.operations.id(), keys,
+	private Command toPutAll(List<EncodedKey> keys, List<EncodedEntry> part, long timeToLive) {
+		return KeyedCommands.of(this.operations.id(), keys,
 				(keyBytes) -> new MapMessages.PutAll(this.operations.id(),
 						IntStream.range(0, part.size())
 							.mapToObj((i) -> new KeyValue(keyBytes.get(i), part.get(i).value(), 0))

@@ -31,7 +31,7 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.EncodedKey;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.KeyedCommands;
 import io.github.atomixspring.internal.proxy.TransactionalCells;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -172,7 +172,8 @@ final class CellBuffer<K, V> {
 		EncodedKey encodedKey = encode(key);
 		byte[] encodedValue = this.cells.values().encodeNullable(value);
 		this.buffer.write(id(), encodedKey.bytes(),
-				KeyedCommand.of(id(), encodedKey, (bytes) -> this.cells.write().write(bytes, encodedValue, timeToLive)),
+				KeyedCommands.of(id(), encodedKey,
+						(bytes) -> this.cells.write().write(bytes, encodedValue, timeToLive)),
 				encodedKey.size() + ((encodedValue != null) ? encodedValue.length : 0));
 		this.written.put(identify(encodedKey), Optional.ofNullable(encodedValue));
 	}

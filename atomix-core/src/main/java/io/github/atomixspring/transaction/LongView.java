@@ -22,7 +22,6 @@ import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.Participant;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -108,7 +107,7 @@ final class LongView implements TransactionalLong {
 	}
 
 	private void write(Command command) {
-		this.buffer.write(this.number.id(), KEY, new KeyedCommand(command, null), Long.BYTES);
+		this.buffer.write(this.number.id(), KEY, command, Long.BYTES);
 	}
 
 }

@@ -29,7 +29,6 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
 import io.github.atomixspring.internal.proxy.FencedCall;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +102,7 @@ final class TransactionBuffer {
 	 * Keeps a write in place of an earlier one at the same place.
 	 * @param size the size of the value
 	 */
-	void write(PrimitiveId primitive, byte[] key, KeyedCommand keyed, int size) {
+	void write(PrimitiveId primitive, byte[] key, Command command, int size) {
 		checkActive();
 		Place place = new Place(primitive, ByteBuffer.wrap(key));
 		Write old = this.writes.remove(place);
@@ -116,7 +115,7 @@ final class TransactionBuffer {
 					+ ", the writes of the transaction have " + total + " bytes; the limit is " + MAX_BYTES);
 		}
 		this.bytes = total;
-		this.writes.put(place, new Write(keyed, size));
+		this.writes.put(place, new Write(command, size));
 	}
 
 	private void checkRoom(int more) {
@@ -140,17 +139,11 @@ final class TransactionBuffer {
 	 * Returns the command that commits the transaction.
 	 * @return the command, or null if there is nothing to commit
 	 */
-	@Nullable KeyedCommand toCommit() {
-		List<KeyedCommand> keyedCommands = this.writes.values().stream().map(Write::keyed).toList();
-		if (keyedCommands.isEmpty() && this.guards.isEmpty()) {
+	@Nullable Command toCommit() {
+		List<Command> commands = this.writes.values().stream().map(Write::command).toList();
+		if (commands.isEmpty() && this.guards.isEmpty()) {
 			return toReadOnly();
 		}
-		boolean migrated = keyedCommands.stream().anyMatch((keyed) -> keyed.migrated() != null);
-		return new KeyedCommand(commit(keyedCommands.stream().map(KeyedCommand::command).toList()),
-				migrated ? commit(keyedCommands.stream().map(KeyedCommand::latest).toList()) : null);
-	}
-
-	private Commit commit(List<Command> commands) {
 		return new Commit(!commands.isEmpty() ? commands.get(0).target() : this.guards.get(0).primitive(), this.guards,
 				this.reads, commands);
 	}
@@ -159,10 +152,8 @@ final class TransactionBuffer {
 	 * Returns the command that tells whether what was read belongs together.
 	 * @return the command, or null if that is certain: one answer shows one moment
 	 */
-	@Nullable KeyedCommand toReadOnly() {
-		return (this.queries > 1)
-				? new KeyedCommand(new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()), null)
-				: null;
+	@Nullable Command toReadOnly() {
+		return (this.queries > 1) ? new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()) : null;
 	}
 
 	/**
@@ -175,7 +166,7 @@ final class TransactionBuffer {
 	/**
 	 * A write and the size of its value.
 	 */
-	private record Write(KeyedCommand keyed, int size) {
+	private record Write(Command command, int size) {
 
 	}
 

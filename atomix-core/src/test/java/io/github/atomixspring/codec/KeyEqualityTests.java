@@ -129,7 +129,7 @@ class KeyEqualityTests {
 	@Test
 	void fieldThatIsNotStoredIsNotSent() {
 		map(new Labeled(1, "secret")).put(new Labeled(1, "secret"), "a");
-		assertThat(Stream.concat(this.session.submitted().stream(), this.session.migrations().stream())).allSatisfy(
+		assertThat(this.session.submitted()).allSatisfy(
 				(command) -> assertThat(MessageCodec.COMMAND.encode(command)).asString().doesNotContain("secret"));
 	}
 

@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
@@ -88,7 +87,7 @@ class OrderMarksTests {
 
 	@Test
 	void orderIsKeptBeforeTheSessionOpens() {
-		FakeSession session = new FakeCluster(FeatureLevel.BASE).connect("n");
+		FakeSession session = new FakeCluster().connect("n");
 		session.expire();
 		Encoding<Set<Integer>> encoding = new Encoding<>(codec(SortedSet.class), "a value", session);
 		assertThat(encoding.decode(encoding.encode(DESCENDING))).containsExactly(3, 2, 1);

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.github.atomixspring.codec.ReleasedKeys.Key;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
@@ -120,7 +119,7 @@ class ReleasedValuesTests {
 
 	@Test
 	void valueThatIsWrittenBeforeTheSessionOpensLosesNothing() {
-		FakeCluster starting = new FakeCluster(FeatureLevel.BASE);
+		FakeCluster starting = new FakeCluster();
 		Slot slot = new Slot();
 		slot.start = ReleasedValues.TIME;
 		DistributedMap<String, Slot> map = map(starting.connect("n"), Codecs.json(Slot.class));
@@ -130,7 +129,7 @@ class ReleasedValuesTests {
 
 	@Test
 	void transientFieldIsLeftOutBeforeTheSessionOpens() {
-		FakeSession session = new FakeCluster(FeatureLevel.BASE).connect("n");
+		FakeSession session = new FakeCluster().connect("n");
 		session.expire();
 		assertThat(new Encoding<>(Codecs.json(ReleasedValues.Session.class), "a value", session)
 			.encode(new ReleasedValues.Session().with(SECRET))).asString().doesNotContain(SECRET);

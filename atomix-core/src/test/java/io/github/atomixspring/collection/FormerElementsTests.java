@@ -55,16 +55,14 @@ class FormerElementsTests {
 	}
 
 	private void raise() {
-		this.cluster.raise(FeatureLevel.KEY_MIGRATION);
+		this.cluster.raise(FeatureLevel.FLOOR);
 	}
 
 	@Test
-	void elementsAreThereOnceBeforeAndAfter() {
+	void elementsAreThereOnce() {
 		DistributedSet<Place> set = set(this.session, Place.CODEC);
 		DistributedSet<String> bytes = set(this.oldSession, Codecs.strings());
 		bytes.addAll(List.of("a!", "b!", "c!"));
-		assertThat(set.add(A)).isFalse();
-		assertThat(set.contains(A)).isTrue();
 		raise();
 		assertThat(set.contains(A)).isTrue();
 		assertThat(set.containsAll(List.of(A, B))).isTrue();
@@ -79,13 +77,11 @@ class FormerElementsTests {
 	}
 
 	@Test
-	void keysAndValuesOfMultimapsAreThereOnceBeforeAndAfter() {
+	void keysAndValuesOfMultimapsAreThereOnce() {
 		DistributedMultimap<Place, Place> multimap = multimap(this.session, Place.CODEC);
 		DistributedMultimap<String, String> bytes = multimap(this.oldSession, Codecs.strings());
 		bytes.putAll("a!", List.of("x!", "y!"));
-		assertThat(multimap.put(A, Place.of("x"))).isFalse();
-		assertThat(multimap.put(B, A)).isTrue();
-		assertThat(bytes.get("b!")).containsExactly("a!");
+		bytes.put("b!", "a!");
 		raise();
 		assertThat(multimap.get(A)).containsExactly(Place.of("x"), Place.of("y"));
 		assertThat(multimap.size(A)).isEqualTo(2);

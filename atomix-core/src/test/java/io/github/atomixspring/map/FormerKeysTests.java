@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
@@ -50,7 +51,8 @@ class FormerKeysTests {
 	private final DistributedMap<Place, Integer> other = create(this.otherSession, Place.CODEC);
 
 	/**
-	 * The bytes as they are, and what a node with the earlier release does.
+	 * The bytes as they are. Before {@link #raise()}, it stores them as the earlier
+	 * release did.
 	 */
 	private final DistributedMap<String, Integer> bytes = create(this.cluster.connect("old"), Codecs.strings());
 
@@ -60,20 +62,7 @@ class FormerKeysTests {
 	}
 
 	private void raise() {
-		this.cluster.raise(FeatureLevel.KEY_MIGRATION);
-	}
-
-	@Test
-	void nodesOfBothReleasesHaveTheSameEntriesAsLongAsTheyRunTogether() {
-		this.bytes.put("a!", 1);
-		assertThat(this.map.get(A)).isEqualTo(1);
-		assertThat(this.map.put(Place.of("a"), 2)).isEqualTo(1);
-		this.map.putAll(Map.of(A, 3, Place.of("b"), 4));
-		assertThat(this.bytes).containsOnly(Map.entry("a!", 3), Map.entry("b!", 4));
-		assertThat(this.map).containsOnly(Map.entry(A, 3), Map.entry(Place.of("b"), 4));
-		assertThat(this.map.keySet().removeIf(A::equals)).isTrue();
-		this.map.replaceAll((key, value) -> value + 1);
-		assertThat(this.bytes).containsOnly(Map.entry("b!", 5));
+		this.cluster.raise(FeatureLevel.FLOOR);
 	}
 
 	@Test
@@ -81,31 +70,29 @@ class FormerKeysTests {
 		DistributedMap<String, Place> places = Maps.create(this.session, "v",
 				MapOptions.of(Codecs.strings(), Place.CODEC), () -> {
 				});
-		DistributedMap<String, String> stored = Maps.create(this.otherSession, "v",
-				MapOptions.of(Codecs.strings(), Codecs.strings()), () -> {
+		DistributedMap<String, byte[]> stored = Maps.create(this.otherSession, "v",
+				MapOptions.of(Codecs.strings(), Codecs.bytes()), () -> {
 				});
-		stored.put("x", "a!");
-		stored.put("y", "a!");
-		Place berlin = new Place("7", "Berlin");
-		places.put("z", berlin);
-		assertThat(places.remove("z")).as("what its former bytes lack").isEqualTo(berlin);
-		stored.put("z", "7");
-		assertThat(places.replace("z", berlin, berlin)).as("that is how it was written").isTrue();
-		stored.put("z", "7");
-		assertThat(places.containsValue(berlin)).isTrue();
+		byte[] withoutZone = { '7' };
+		stored.putAll(Map.of("x", new byte[] { 'a', '!' }, "y", new byte[] { 'a', '!' }, "z", withoutZone));
 		raise();
+		Place berlin = new Place("7", "Berlin");
+		assertThat(places.containsValue(berlin)).as("that is how it was written").isTrue();
 		assertThat(places.replace("x", A, Place.of("b"))).isTrue();
 		assertThat(places.containsValue(A)).isTrue();
 		assertThat(places.remove("z", berlin)).isTrue();
-		stored.put("z", "7");
+		places.put("z", berlin);
+		assertThat(places.remove("z")).as("what its former bytes lack").isEqualTo(berlin);
+		stored.put("z", withoutZone);
 		assertThat(places.remove("z", berlin)).as("now it is another value").isFalse();
-		assertThat(stored).containsOnly(Map.entry("x", "b"), Map.entry("y", "a!"), Map.entry("z", "7"));
+		assertThat(Stream.of("x", "y", "z").map(stored::get).map(Codecs.strings()::decode)).containsExactly("b", "a!",
+				"7");
 	}
 
 	@Test
 	void formerEntriesAreFoundAndGetNoSecondOne() {
 		this.bytes.putAll(Map.of("a!", 1, "b!", 2, "c!", 3, "d!", 4, "e!", 5));
-		long version = this.map.getVersioned(Place.of("d")).orElseThrow().version();
+		long version = this.bytes.getVersioned("d!").orElseThrow().version();
 		raise();
 		assertThat(this.map.get(A)).isEqualTo(1);
 		assertThat(this.map.containsKey(Place.of("b"))).isTrue();
@@ -123,7 +110,7 @@ class FormerKeysTests {
 	}
 
 	@Test
-	void clientThatIsUpgradedLateLosesNoWrite() {
+	void ofTwoEntriesOfOneKeyTheLaterCounts() {
 		raise();
 		this.map.put(A, 1);
 		this.bytes.put("a!", 2);
@@ -147,24 +134,10 @@ class FormerKeysTests {
 	}
 
 	@Test
-	void nodeThatHasNotHeardOfTheLevelMakesNoSecondEntry() {
-		this.bytes.put("a!", 1);
-		this.otherSession.missMigration();
-		raise();
-		assertThat(this.map.merge(A, 1, Integer::sum)).isEqualTo(2);
-		assertThat(this.other.get(A)).isEqualTo(2);
-		assertThat(this.other.merge(A, 1, Integer::sum)).isEqualTo(3);
-		this.other.put(Place.of("b"), 4);
-		assertThat(this.map.get(Place.of("b"))).isEqualTo(4);
-		assertThat(this.bytes).containsOnly(Map.entry("a", 3), Map.entry("b", 4));
-	}
-
-	@Test
 	void keyThatWasOneWithAnotherDoesNotTakeWhatThatHasGotSince() {
 		Place berlin = new Place("7", "Berlin");
 		Place paris = new Place("7", "Paris");
-		this.map.put(berlin, 1);
-		assertThat(this.bytes).containsOnlyKeys("7");
+		this.bytes.put("7", 1);
 		raise();
 		assertThat(this.map.get(berlin)).isEqualTo(1);
 		assertThat(this.map.put(berlin, 2)).isEqualTo(1);
@@ -180,9 +153,9 @@ class FormerKeysTests {
 	void listenersHearOfTheWriteOnly() {
 		List<MapEvent<Place, Integer>> events = new CopyOnWriteArrayList<>();
 		this.bytes.put("a!", 1);
+		raise();
 		this.other.addListener(events::add);
 		this.other.addListener(A, events::add);
-		raise();
 		this.map.put(A, 2);
 		assertThat(events).hasSize(2).allSatisfy((event) -> {
 			assertThat(event.type()).isEqualTo(MapEvent.Type.UPDATED);
@@ -194,11 +167,10 @@ class FormerKeysTests {
 	@Test
 	void nearCachesFollow() {
 		this.bytes.put("a!", 1);
+		raise();
 		DistributedMap<Place, Integer> cached = Maps.create(this.cluster.connect("near"), "m",
 				MapOptions.of(Place.CODEC, Codecs.ints()).withNearCache(10), () -> {
 				});
-		assertThat(cached.get(A, ReadConsistency.SEQUENTIAL)).isEqualTo(1);
-		raise();
 		assertThat(cached.get(A, ReadConsistency.SEQUENTIAL)).isEqualTo(1);
 		// Moved, but not written.
 		assertThat(this.map.replace(A, 7, 8)).isFalse();
@@ -217,8 +189,7 @@ class FormerKeysTests {
 		DistributedCounterMap<String> stored = Maps.createCounter(this.otherSession, "c",
 				CounterMapOptions.of(Codecs.strings()), () -> {
 				});
-		stored.put("a!", 5, Duration.ofMinutes(1));
-		assertThat(counters.addAndGet(A, 1)).isEqualTo(6);
+		stored.put("a!", 6, Duration.ofMinutes(1));
 		raise();
 		assertThat(counters.get(A)).isEqualTo(6);
 		assertThat(counters.addAndGet(A, 1)).isEqualTo(7);

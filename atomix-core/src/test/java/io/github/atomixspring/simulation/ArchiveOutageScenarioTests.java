@@ -263,7 +263,7 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 	}
 
 	private static CompletableFuture<?> blockingIncrement(Instance node, String name) {
-		return node.session.submitAwaited(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1), null);
+		return node.session.submitAwaited(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1));
 	}
 
 	private void assertFailsSoon(CompletableFuture<?> call) {

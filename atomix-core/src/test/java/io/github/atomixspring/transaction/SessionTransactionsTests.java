@@ -117,8 +117,9 @@ class SessionTransactionsTests {
 		DistributedMap<String, Integer> bytes = map(node, "m");
 		bytes.putAll(Map.of("a!", 1, "b!", 2));
 		TransactionService service = Transactions.create(Sessions.single(node));
-		for (int level : List.of(FeatureLevel.KEY_MIGRATION - 1, FeatureLevel.KEY_MIGRATION)) {
-			former.raise(level);
+		former.raise(FeatureLevel.FLOOR);
+		// The first round moves the entry, and the second finds it there.
+		for (int round = 0; round < 2; round++) {
 			assertThat(service.execute((tx) -> {
 				TransactionalMap<Place, Integer> entries = tx.map(map);
 				Integer value = entries.get(Place.of("a"));

@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text with which all releases refuse a {@link Command.Create}. Below
- * {@link FeatureLevel#CHANGING_LIMITS}, it is the only way to learn the configuration of
- * a primitive. Results are part of the state, so the text must not change.
+ * The text with which all releases refuse a {@link Command.Create}. A node reads the
+ * existing configuration from it. Results are part of the state, so the text must not
+ * change.
  */
 public final class Mismatch {
 

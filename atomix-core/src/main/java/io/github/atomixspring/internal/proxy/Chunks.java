@@ -185,7 +185,7 @@ public final class Chunks<T> {
 	 * @param command makes the command that the step will send, to check its size
 	 * @return the results, in no particular order
 	 */
-	public <R> CompletableFuture<List<R>> write(Write write, Function<List<T>, KeyedCommand> command, Step<T, R> step) {
+	public <R> CompletableFuture<List<R>> write(Write write, Function<List<T>, Command> command, Step<T, R> step) {
 		return send(step, () -> {
 			this.parts.forEach((part) -> requireFits(command.apply(part)));
 			return this.operations.writeInParts((channel) -> requireRoom(write, channel).thenCompose((room) -> {
@@ -216,8 +216,8 @@ public final class Chunks<T> {
 		return result;
 	}
 
-	private void requireFits(KeyedCommand part) {
-		long size = MessageCodec.COMMAND.measure(part.latest()).size();
+	private void requireFits(Command part) {
+		long size = MessageCodec.COMMAND.measure(part).size();
 		if (size > Command.MAX_BYTES) {
 			throw new LimitExceededException("Nothing was written to the " + this.operations
 					+ ", because a part of the call has " + size + " bytes; the limit is " + Command.MAX_BYTES

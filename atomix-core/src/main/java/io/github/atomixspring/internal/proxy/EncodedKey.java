@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The bytes under which a key or an element is found. For a few types, an earlier release
  * wrote different bytes, under which the entry may still be stored.
  *
- * @param present what is written from
- * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on
+ * @param present what is written today
  * @param migration both forms, or null if they are the same
  * @param lossy what {@link LostKeys} looks for
  */
@@ -43,14 +42,14 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, List<Lo
 	}
 
 	/**
-	 * Returns what is written from that level on.
+	 * Returns what is written today.
 	 */
 	public byte[] bytes() {
 		return this.present.bytes();
 	}
 
 	/**
-	 * Returns what is written below that level.
+	 * Returns what an earlier release has written.
 	 */
 	byte[] former() {
 		return (this.migration != null) ? this.migration.former() : bytes();

@@ -36,11 +36,6 @@ final class PendingCommand {
 
 	final SizedMessage message;
 
-	/**
-	 * What takes its place at a later feature level, see {@link Sequenced#migrated()}.
-	 */
-	final @Nullable SizedMessage migrated;
-
 	final long deadline;
 
 	final CompletableFuture<Result> future;
@@ -91,22 +86,19 @@ final class PendingCommand {
 	 */
 	boolean refused;
 
-	PendingCommand(PrimitiveId primitive, SizedMessage message, @Nullable SizedMessage migrated, long deadline,
-			CompletableFuture<Result> future) {
+	PendingCommand(PrimitiveId primitive, SizedMessage message, long deadline, CompletableFuture<Result> future) {
 		this.primitive = primitive;
 		this.message = message;
-		this.migrated = migrated;
 		this.deadline = deadline;
 		this.future = future;
 	}
 
 	Sequenced encode() {
-		return new Sequenced(this.sequence, this.message.encoder().get(),
-				(this.migrated != null) ? this.migrated.encoder().get() : null);
+		return new Sequenced(this.sequence, this.message.encoder().get());
 	}
 
 	long size() {
-		return this.message.size() + ((this.migrated != null) ? this.migrated.size() : 0);
+		return this.message.size();
 	}
 
 	/**
@@ -121,8 +113,7 @@ final class PendingCommand {
 	 * Returns a command without a number that takes the place of this one.
 	 */
 	PendingCommand afterRefusal() {
-		PendingCommand next = new PendingCommand(this.primitive, this.message, this.migrated, this.deadline,
-				this.future);
+		PendingCommand next = new PendingCommand(this.primitive, this.message, this.deadline, this.future);
 		next.awaited = this.awaited;
 		next.counted = this.counted;
 		next.refused = true;

@@ -63,24 +63,13 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	CompletableFuture<Result> submit(Command command);
 
 	/**
-	 * Submits a command that has a different form from
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on. The
-	 * state machine chooses the form when it applies the command.
-	 * @param command the command below that level
-	 * @param migrated the command from there on, or null if it is the same
-	 * @return the result, as for {@link #submit(Command)}
-	 */
-	CompletableFuture<Result> submit(Command command, @Nullable Command migrated);
-
-	/**
 	 * Submits a command whose caller blocks, also if it is interrupted, until the future
 	 * completes. Queries of other threads do not wait for it. {@link SessionClient}
 	 * implements this.
-	 * @param migrated as for {@link #submit(Command, Command)}
 	 * @return the result
 	 */
-	default CompletableFuture<Result> submitAwaited(Command command, @Nullable Command migrated) {
-		return submit(command, migrated);
+	default CompletableFuture<Result> submitAwaited(Command command) {
+		return submit(command);
 	}
 
 	/**
@@ -106,10 +95,10 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	 * Submits a command whose {@linkplain #reserveHeap room is reserved}, so that no
 	 * limit on waiting calls refuses it.
 	 * @param awaited whether its caller blocks as for {@link #submitAwaited}
-	 * @return the result, as for {@link #submit(Command, Command)}
+	 * @return the result, as for {@link #submit(Command)}
 	 */
-	default CompletableFuture<Result> submitReserved(Command command, @Nullable Command migrated, boolean awaited) {
-		return (awaited) ? submitAwaited(command, migrated) : submit(command, migrated);
+	default CompletableFuture<Result> submitReserved(Command command, boolean awaited) {
+		return (awaited) ? submitAwaited(command) : submit(command);
 	}
 
 	/**
@@ -150,17 +139,14 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Returns the version from which the cluster stores keys and values in their current
-	 * encoding. This node may hear of it a moment later.
-	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}, or 0
-	 * below that level
+	 * encoding. Entries with a lower one may have the bytes of the first release.
+	 * @return the version, or 0 until this node has reached a leader
 	 */
 	long keyMigrationVersion();
 
 	/**
 	 * Returns the feature level of the cluster, as this node has last heard of it.
-	 * @return the level, or 0 if no leader has named it, as those of earlier releases do
-	 * not
+	 * @return the level, or 0 until its first session is open
 	 */
 	@Override
 	default int featureLevel() {

@@ -120,8 +120,7 @@ class GrownKeysTests {
 		DistributedMap<Third, Integer> grown = map(upgraded, Codecs.json(Third.class));
 		String stored = "{\"id\":0,\"name\":{\"text\":\"a\"}}";
 		earlier.put(stored, 1);
-		assertThat(grown.get(FIRST.grown())).as("as long as no write would find it").isNull();
-		upgraded.raise(FeatureLevel.KEY_MIGRATION);
+		upgraded.raise(FeatureLevel.FLOOR);
 		assertThat(grown.put(FIRST.grown(), 2)).isEqualTo(1);
 		assertThat(earlier).containsOnly(Map.entry(stored, 2));
 		earlier.clear();

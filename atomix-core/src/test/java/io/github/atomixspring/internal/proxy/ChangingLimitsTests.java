@@ -119,12 +119,12 @@ class ChangingLimitsTests {
 	}
 
 	@Test
-	void clientOfAnEarlierReleaseIsAcceptedAndChangesTheCapacityUnlessItHasTheDefault() {
+	void creationChangesTheCapacityUnlessItHasTheDefault() {
 		DistributedTaskQueue<String> queue = tasks(node(), TASKS.withCapacity(2));
-		long earlier = this.cluster.connectEarlierRelease();
-		this.cluster.submit(earlier, 1, new Command.Create(TASK_QUEUE, capacity(TASKS.capacity())), null);
+		FakeSession other = node();
+		other.submit(new Command.Create(TASK_QUEUE, capacity(TASKS.capacity()))).join();
 		assertThat(fill(queue)).isEqualTo(2);
-		this.cluster.submit(earlier, 2, new Command.Create(TASK_QUEUE, capacity(5)), null);
+		other.submit(new Command.Create(TASK_QUEUE, capacity(5))).join();
 		assertThat(fill(queue)).isEqualTo(3);
 	}
 
@@ -151,11 +151,11 @@ class ChangingLimitsTests {
 	}
 
 	@Test
-	void clientOfAnEarlierReleaseWithoutACapacityLosesNoElement() {
+	void loggedOfferOfAnEarlierReleaseWithoutACapacityLosesNoElement() {
 		DistributedQueue<String> bounded = queue(ELEMENTS.withCapacity(1));
 		bounded.add("a");
 		this.cluster.submit(this.cluster.connectEarlierRelease(), 1, new QueueMessages.Offer(
-				PrimitiveId.of(PrimitiveType.QUEUE, "q"), List.of(Codecs.strings().encode("b")), List.of()), null);
+				PrimitiveId.of(PrimitiveType.QUEUE, "q"), List.of(Codecs.strings().encode("b")), List.of()));
 		assertThat(bounded).containsExactly("a", "b");
 	}
 

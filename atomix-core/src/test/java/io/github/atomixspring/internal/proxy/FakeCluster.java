@@ -36,7 +36,6 @@ import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The real replicated state without a cluster: commands are applied one by one, by the
@@ -94,7 +93,7 @@ public final class FakeCluster {
 	}
 
 	/**
-	 * Opens a session as 3027a7a does, whose tokens name no revision.
+	 * Opens a session as the logs of 3027a7a do, whose tokens name no revision.
 	 * @return the id of the session
 	 */
 	public synchronized long connectEarlierRelease() {
@@ -177,10 +176,9 @@ public final class FakeCluster {
 		append(List.of(new LogEntry.Close(id)));
 	}
 
-	void submit(long session, long sequence, Command command, @Nullable Command migrated) {
+	void submit(long session, long sequence, Command command) {
 		append(List.of(new LogEntry.Batch(session, sequence - 1, 0,
-				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(command),
-						(migrated != null) ? MessageCodec.COMMAND.encode(migrated) : null)))));
+				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(command))))));
 	}
 
 	/**

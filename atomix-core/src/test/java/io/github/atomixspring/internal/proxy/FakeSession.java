@@ -55,7 +55,6 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionListener;
 import io.github.atomixspring.session.SessionState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A session on a {@link FakeCluster} whose link, answers and states a test decides.
@@ -77,8 +76,6 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	private final Map<Long, CompletableFuture<Result>> pending = new ConcurrentHashMap<>();
 
 	private final List<Command> submitted = new CopyOnWriteArrayList<>();
-
-	private final List<Command> migrations = new CopyOnWriteArrayList<>();
 
 	private final List<Query> queried = new CopyOnWriteArrayList<>();
 
@@ -103,8 +100,6 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	private volatile boolean eventsLost;
 
 	private volatile boolean caughtUp = true;
-
-	private volatile boolean migrationMissed;
 
 	private volatile long id;
 
@@ -298,13 +293,6 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	}
 
 	/**
-	 * Returns the commands that took the place of submitted ones at the latest level.
-	 */
-	public List<Command> migrations() {
-		return this.migrations;
-	}
-
-	/**
 	 * Returns the queries asked so far.
 	 */
 	public List<Query> queried() {
@@ -372,46 +360,31 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 		}
 	}
 
-	/**
-	 * Lets this node hear late, or never, that the feature level was raised.
-	 */
-	public void missMigration() {
-		this.migrationMissed = true;
-	}
-
 	@Override
 	public int featureLevel() {
-		return this.migrationMissed ? 0 : this.cluster.level();
+		return this.cluster.level();
 	}
 
 	@Override
 	public long keyMigrationVersion() {
-		return this.migrationMissed ? 0 : this.cluster.migration();
+		return this.cluster.migration();
 	}
 
 	@Override
 	public CompletableFuture<Result> submit(Command command) {
-		return submit(command, null);
-	}
-
-	@Override
-	public CompletableFuture<Result> submit(Command command, @Nullable Command migrated) {
 		this.submitted.add(command);
-		if (migrated != null) {
-			this.migrations.add(migrated);
-		}
 		CompletableFuture<Result> future = new CompletableFuture<>();
 		for (Fault fault : this.faults) {
 			if (fault.fits.test(command)) {
 				this.faults.remove(fault);
 				if (fault.applied) {
-					send(() -> apply(command, migrated, new CompletableFuture<>()), null);
+					send(() -> apply(command, new CompletableFuture<>()), null);
 				}
 				deliver(() -> future.completeExceptionally(fault.failure.apply(command)));
 				return future;
 			}
 		}
-		send(() -> apply(command, migrated, future), future);
+		send(() -> apply(command, future), future);
 		return future;
 	}
 
@@ -428,13 +401,13 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 		action.run();
 	}
 
-	private void apply(Command command, @Nullable Command migrated, CompletableFuture<Result> future) {
+	private void apply(Command command, CompletableFuture<Result> future) {
 		this.unsent.remove(future);
 		// The lock of the cluster first: sequence numbers are applied without gaps.
 		synchronized (this.cluster) {
 			long number = ++this.sequence;
 			this.pending.put(number, future);
-			this.cluster.submit(this.id, number, command, migrated);
+			this.cluster.submit(this.id, number, command);
 		}
 	}
 

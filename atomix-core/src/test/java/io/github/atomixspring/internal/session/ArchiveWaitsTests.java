@@ -114,7 +114,7 @@ class ArchiveWaitsTests {
 		beginOutage();
 		assertThat(calls.subList(0, 100)).noneMatch(CompletableFuture::isDone);
 		assertFailed(calls.subList(100, 310), UnavailableException.class, LIMIT);
-		assertThat(make(1, () -> this.session.submitAwaited(ACQUIRE, null)).get(0)).isCompleted();
+		assertThat(make(1, () -> this.session.submitAwaited(ACQUIRE)).get(0)).isCompleted();
 		recover();
 		assertCount(101);
 	}
@@ -196,7 +196,7 @@ class ArchiveWaitsTests {
 		make(1, () -> this.session.submit(new Command.Create(cache, List.of())));
 		make(200, this::write);
 		Command put = new MapMessages.PutAll(cache, List.of(new KeyValue(new byte[1], new byte[1], 0)), 0);
-		assertThat(make(200, () -> this.session.submitAwaited(put, null)))
+		assertThat(make(200, () -> this.session.submitAwaited(put)))
 			.allSatisfy((call) -> assertThat(call).isCompleted());
 	}
 
@@ -329,7 +329,7 @@ class ArchiveWaitsTests {
 	}
 
 	private CompletableFuture<Result> write() {
-		return this.session.submitAwaited(INCREMENT, null);
+		return this.session.submitAwaited(INCREMENT);
 	}
 
 	private CompletableFuture<Result> read() {

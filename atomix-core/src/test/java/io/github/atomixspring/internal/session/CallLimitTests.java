@@ -112,7 +112,7 @@ class CallLimitTests {
 		fill(() -> session.submit(INCREMENT));
 		assertThat(List.of(session.submit(new LockMessages.Release(X, 1)),
 				session.submit(new TaskMessages.Settle(X, 1, true)),
-				session.submit(new BusMessages.Reply(X, 1, false, null)), session.submitAwaited(INCREMENT, null)))
+				session.submit(new BusMessages.Reply(X, 1, false, null)), session.submitAwaited(INCREMENT)))
 			.noneMatch(CompletableFuture::isDone);
 		assertThat(session.submit(new Command.Destroy(X))).isCompletedExceptionally();
 	}
@@ -167,8 +167,8 @@ class CallLimitTests {
 	@Test
 	void refusalOfABlockingCallDoesNotBlameAsynchronousOnes() {
 		SessionClient session = connect(SessionConfigs.withByteLimits(this.config, 2000, 1000));
-		fill(() -> session.submitAwaited(INCREMENT, null));
-		assertThat(session.submitAwaited(INCREMENT, null)).failsWithin(Duration.ZERO)
+		fill(() -> session.submitAwaited(INCREMENT));
+		assertThat(session.submitAwaited(INCREMENT)).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withMessageContaining("2000 bytes")
 			.withMessageNotContaining("asynchronous");

@@ -258,7 +258,7 @@ class HeldAnswersTests {
 	}
 
 	private static PendingCommand command(PrimitiveId primitive, long index, long barrier) {
-		PendingCommand command = new PendingCommand(primitive, SizedMessage.of(new byte[1000]), null, 0,
+		PendingCommand command = new PendingCommand(primitive, SizedMessage.of(new byte[1000]), 0,
 				new CompletableFuture<>());
 		command.result = new Result.Done();
 		command.index = index;

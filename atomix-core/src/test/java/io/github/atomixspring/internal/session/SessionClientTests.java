@@ -34,21 +34,16 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
-import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
-import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.runtime.CapturedLog;
-import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -359,30 +354,6 @@ class SessionClientTests {
 				"QUERY LONG SUCCESS");
 		pass(Duration.ofMillis(15_010));
 		assertThat(told).hasSize(5).last().isEqualTo("COMMAND LONG UNKNOWN");
-	}
-
-	@Test
-	void commandOfALaterLevelGoesAlongUntilThatIsReached() {
-		connect();
-		Command former = new LongMessages.Add(X, 1);
-		Command migrated = new LongMessages.Add(X, 2);
-		this.session.submit(former, migrated);
-		this.session.submit(former, null);
-		settle();
-		assertThat(this.session.keyMigrationVersion()).isZero();
-		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.KEY_MIGRATION; level++) {
-			this.member.gateway().append(new LogEntry.Raise(level), 0, ReplicatedState::level);
-			settle();
-		}
-		pass(TIMEOUT);
-		assertThat(this.session.keyMigrationVersion()).isPositive().isEqualTo(this.member.keyMigrationVersion());
-		this.session.submit(former, migrated);
-		settle();
-		byte[] first = MessageCodec.COMMAND.encode(former);
-		byte[] second = MessageCodec.COMMAND.encode(migrated);
-		assertThat(this.network.sent(ClientFrame.Submit.class)).flatExtracting(ClientFrame.Submit::commands)
-			.usingRecursiveFieldByFieldElementComparator()
-			.containsExactly(new Sequenced(1, first, second), new Sequenced(2, first), new Sequenced(3, second));
 	}
 
 	@Test
@@ -1028,10 +999,10 @@ class SessionClientTests {
 	void queryOnlyWaitsForCommandsWhoseCallersHaveGoneOn() {
 		connect();
 		this.network.drop(ClientFrame.Submit.class);
-		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1));
 		CompletableFuture<Result> beside = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
 		add(1);
-		this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		this.session.submitAwaited(new LongMessages.Add(X, 1));
 		CompletableFuture<Result> behind = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
 		settle();
 		assertThat(blocking).isNotDone();
@@ -1045,7 +1016,7 @@ class SessionClientTests {
 	void queryFollowsACommandOfUnknownOutcome() {
 		connect();
 		this.network.drop(ClientFrame.Submit.class);
-		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1));
 		pass(Duration.ofSeconds(16));
 		assertThat(failure(blocking)).isInstanceOf(UnknownOutcomeException.class);
 		this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);

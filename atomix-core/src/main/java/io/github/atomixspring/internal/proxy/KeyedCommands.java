@@ -27,29 +27,21 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migrate;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A command with keys, in the encoding of each feature level.
- *
- * @param command the command below
- * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}
- * @param migrated the command from there on, or null if it is the same
+ * Makes commands with keys, which also find the entries that are stored under other bytes
+ * of those keys.
  */
-public record KeyedCommand(Command command, @Nullable Command migrated) {
+public final class KeyedCommands {
 
-	/**
-	 * Returns the command at the latest level.
-	 */
-	public Command latest() {
-		return (this.migrated != null) ? this.migrated : this.command;
+	private KeyedCommands() {
 	}
 
 	/**
 	 * Makes a command about one key.
 	 * @param command makes the command from the bytes of the key
 	 */
-	public static KeyedCommand of(PrimitiveId target, EncodedKey key, Function<byte[], Command> command) {
+	public static Command of(PrimitiveId target, EncodedKey key, Function<byte[], Command> command) {
 		return of(target, List.of(key), (keys) -> command.apply(keys.get(0)));
 	}
 
@@ -57,7 +49,7 @@ public record KeyedCommand(Command command, @Nullable Command migrated) {
 	 * Makes a command about several keys.
 	 * @param command makes the command from the bytes of the keys
 	 */
-	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, Function<List<byte[]>, Command> command) {
+	public static Command of(PrimitiveId target, List<EncodedKey> keys, Function<List<byte[]>, Command> command) {
 		return of(target, keys, List.of(), (keyBytes, values) -> command.apply(keyBytes));
 	}
 
@@ -66,19 +58,15 @@ public record KeyedCommand(Command command, @Nullable Command migrated) {
 	 * @param keys the keys; one if there are values
 	 * @param command makes the command from the bytes of the keys and of the values
 	 */
-	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, List<EncodedKey> values,
+	public static Command of(PrimitiveId target, List<EncodedKey> keys, List<EncodedKey> values,
 			BiFunction<List<byte[]>, List<byte[]>, Command> command) {
 		List<Migration> migratedKeys = migrations(keys);
 		List<Migration> migratedValues = migrations(values);
-		Command former = command.apply(keys.stream().map(EncodedKey::former).toList(),
-				values.stream().map(EncodedKey::former).toList());
+		Command present = command.apply(keys.stream().map(EncodedKey::bytes).toList(),
+				values.stream().map(EncodedKey::bytes).toList());
 		KeyForms forms = KeyForms.of(Stream.concat(keys.stream(), values.stream()).map(EncodedKey::present).toList());
-		return new KeyedCommand(former,
-				(migratedKeys.isEmpty() && migratedValues.isEmpty() && forms == null) ? null
-						: new Migrate(target, migratedKeys, migratedValues,
-								command.apply(keys.stream().map(EncodedKey::bytes).toList(),
-										values.stream().map(EncodedKey::bytes).toList()),
-								forms));
+		return (migratedKeys.isEmpty() && migratedValues.isEmpty() && forms == null) ? present
+				: new Migrate(target, migratedKeys, migratedValues, present, forms);
 	}
 
 	private static List<Migration> migrations(List<EncodedKey> keys) {
