@@ -53,8 +53,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Each spare and each client keeps a connection to the Raft leader. It costs the Raft
  * leader one thread, three file descriptors, and 32 KiB of buffers (134 KiB with TLS).
- * Beyond a limit that follows the heap of the Raft leader, connections use HTTP/2, and
- * cost one file descriptor and a little heap.
+ * Beyond a limit that follows the heap of the Raft leader, connections are refused.
  * <p>
  * With the default session timeout, a client also has these costs for each partition:
  * <ul>
@@ -70,8 +69,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  * <p>
  * Instances also call each other: each spare calls the voters, and the Raft leader calls
- * each spare. Such a connection costs both ends as much as that of a client, up to a
- * limit beyond which it uses HTTP/2.
+ * each spare. Such a connection costs both ends as much as that of a client. So does the
+ * one that a client keeps to each member once it has asked for a report of the cluster.
  *
  * @since 0.1.0
  */

@@ -16,11 +16,9 @@
 
 package io.github.atomixspring;
 
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -185,13 +183,8 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyItsPackageAndThePlaceOfChoiceNameGrpc() throws IOException {
-		try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-			assertThat(files.filter(Files::isRegularFile).filter((file) -> !file.getParent().endsWith("grpc")))
-				.filteredOn((file) -> Pattern.compile("(?i)grpc|netty").matcher(contentOf(file.toFile())).find())
-				.map((file) -> file.getFileName().toString())
-				.containsExactly("Transports.java");
-		}
+	void noClassUsesGrpcOrNetty() {
+		noClasses().should().dependOnClassesThat().resideInAPackage("org.apache.ratis.thirdparty.io..").check(CLASSES);
 	}
 
 	@Test

@@ -121,8 +121,8 @@ public final class TlsConfig {
 
 	/**
 	 * Returns a copy with other cipher suites.
-	 * @param newCiphers the names of the cipher suites; empty for those that HTTP/2
-	 * allows
+	 * @param newCiphers the names of the cipher suites; empty for those with forward
+	 * secrecy and AES-GCM or ChaCha20
 	 * @return the copy
 	 */
 	public TlsConfig withCiphers(List<String> newCiphers) {

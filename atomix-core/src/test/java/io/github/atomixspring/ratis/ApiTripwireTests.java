@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -66,13 +65,6 @@ class ApiTripwireTests {
 			.singleElement()
 			.extracting(Method::getReturnType)
 			.isEqualTo(long.class);
-	}
-
-	@Test
-	void clientAndAdminServicesCannotBeDisabled() {
-		assertThat(keys(GrpcConfigKeys.Admin.class)).containsExactlyInAnyOrder("HOST_KEY", "PORT_KEY");
-		assertThat(keys(GrpcConfigKeys.Client.class)).containsExactlyInAnyOrder("HOST_KEY", "PORT_KEY",
-				"WORKER_GROUP_SIZE_KEY");
 	}
 
 	@Test

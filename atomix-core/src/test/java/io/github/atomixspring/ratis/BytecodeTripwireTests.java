@@ -51,14 +51,6 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
-	void electionRpcsDuringReconnectBackOff() throws IOException {
-		assertThat(MethodDigest.of("grpc.server.GrpcServicesImpl#requestVote",
-				"grpc.server.GrpcServerProtocolClient#requestVote",
-				"grpc.server.GrpcServerProtocolClient#buildChannel"))
-			.isEqualTo("a1406ddf");
-	}
-
-	@Test
 	void voteThatWaitsForAnElection() throws IOException {
 		assertThat(MethodDigest.of("server.impl.RaftServerImpl#requestVote", "server.impl.LeaderElection#shutdown"))
 			.isEqualTo("fbac1682");
@@ -205,13 +197,7 @@ class BytecodeTripwireTests {
 
 	@Test
 	void exitOfTheProcess() throws IOException {
-		assertThat(MethodDigest.of("grpc.server.GrpcServicesImpl#startImpl", "util.ExitUtils$States#<init>"))
-			.isEqualTo("f16bda2e");
-	}
-
-	@Test
-	void channelsWithoutKeepAlive() throws IOException {
-		assertThat(MethodDigest.of("grpc.server.GrpcServerProtocolClient#buildChannel")).isEqualTo("c7ad5bc3");
+		assertThat(MethodDigest.of("util.ExitUtils$States#<init>")).isEqualTo("160ebbb1");
 	}
 
 }

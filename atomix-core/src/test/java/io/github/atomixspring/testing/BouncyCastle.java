@@ -20,7 +20,6 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.List;
 
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.jsse.provider.BouncyCastleJsseProvider;
 
@@ -35,13 +34,6 @@ public final class BouncyCastle implements AutoCloseable {
 	 * Installs the providers.
 	 */
 	public BouncyCastle() {
-		try {
-			// It keeps the defaults of the first provider, which later tests would get.
-			Class.forName(JdkSslContext.class.getName());
-		}
-		catch (ClassNotFoundException ex) {
-			throw new IllegalStateException(ex);
-		}
 		PROVIDERS.forEach((provider) -> Security.insertProviderAt(provider, PROVIDERS.indexOf(provider) + 1));
 	}
 

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hears all that this virtual machine logs from INFO on: through SLF4J, and through the
- * logging of the JDK, which gRPC uses.
+ * logging of the JDK.
  */
 public final class LogWatch implements AutoCloseable {
 

@@ -19,10 +19,13 @@ package io.github.atomixspring.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.github.atomixspring.cluster.Member;
 
 /**
  * The way to a port on which connections can die as they do in a partition: nobody closes
@@ -31,13 +34,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class Relay implements AutoCloseable {
 
+	/**
+	 * Where a member listens whose address leads to a relay. Only Linux has this loopback
+	 * address by default.
+	 */
+	public static final String HIDDEN_HOST = "127.0.0.2";
+
 	private final ServerSocket server;
 
 	private final Thread acceptor;
 
-	private final int target;
-
-	private volatile boolean onlyHttp;
+	private final InetSocketAddress target;
 
 	private final List<Connection> connections = new CopyOnWriteArrayList<>();
 
@@ -47,6 +54,17 @@ public final class Relay implements AutoCloseable {
 	 * @param target the port to which it leads
 	 */
 	public Relay(int port, int target) {
+		this(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
+	}
+
+	/**
+	 * Opens a relay at the address of a member that is bound to {@link #HIDDEN_HOST}.
+	 */
+	public Relay(Member member) {
+		this(member.port(), new InetSocketAddress(HIDDEN_HOST, member.port()));
+	}
+
+	private Relay(int port, InetSocketAddress target) {
 		this.target = target;
 		try {
 			this.server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
@@ -76,7 +94,7 @@ public final class Relay implements AutoCloseable {
 			Socket near = this.server.accept();
 			start(() -> {
 				int first = near.getInputStream().read();
-				if (first < 0 || (this.onlyHttp && first != 'P')) {
+				if (first < 0) {
 					near.close();
 					return;
 				}
@@ -91,20 +109,12 @@ public final class Relay implements AutoCloseable {
 
 	private Socket connect(Socket near) throws IOException {
 		try {
-			return new Socket(InetAddress.getLoopbackAddress(), this.target);
+			return new Socket(this.target.getAddress(), this.target.getPort());
 		}
 		catch (IOException ex) {
 			near.close();
 			throw ex;
 		}
-	}
-
-	/**
-	 * Hangs up on new connections that do not begin with HTTP/2, as members of the first
-	 * release do.
-	 */
-	public void passOnlyHttp(boolean only) {
-		this.onlyHttp = only;
 	}
 
 	/**

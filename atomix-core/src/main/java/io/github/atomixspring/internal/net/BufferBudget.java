@@ -59,9 +59,8 @@ public final class BufferBudget {
 	 * The buffer budget that all session connections of a process share: an eighth of the
 	 * heap, and at least 16 MiB. Their queues may take half of it, and beyond that the
 	 * connection with the largest queue is closed. Large frames in one direction may take
-	 * two thirds, and beyond that connections take turns. Frames that arrive over HTTP/2
-	 * count, but do not wait. Frames that are arriving from other voters have a second
-	 * budget of equal size.
+	 * two thirds, and beyond that connections take turns. Frames that are arriving from
+	 * other voters have a second budget of equal size.
 	 */
 	private static final long HEAP_SHARE = Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
@@ -275,24 +274,9 @@ public final class BufferBudget {
 			}
 		}
 
-		/**
-		 * Charges bytes that have already been received, even if that exceeds the budget.
-		 */
-		public void arrived(long bytes) {
-			synchronized (BufferBudget.this) {
-				if (!this.closed) {
-					this.active = true;
-					enlarge(bytes);
-					scheduleStallCheck();
-				}
-			}
-		}
-
 		private void enlarge(long bytes) {
 			progressed();
-			if (this.buffer == 0) {
-				this.reservedAt = this.progressAt;
-			}
+			this.reservedAt = this.progressAt;
 			this.buffer += bytes;
 			this.direction.bytes += bytes;
 			BufferBudget.this.holders.add(this);

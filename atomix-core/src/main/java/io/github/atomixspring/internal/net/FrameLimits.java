@@ -33,6 +33,9 @@ public record FrameLimits(int first, int later) {
 
 	static final FrameLimits SMALL = new FrameLimits(BufferBudget.SMALL_BYTES, BufferBudget.SMALL_BYTES);
 
-	static final FrameLimits OTHER = new FrameLimits(Connection.MAX_FRAME_BYTES, Connection.MAX_FRAME_BYTES);
+	/**
+	 * What any other connection takes, such as that for the log.
+	 */
+	public static final FrameLimits OTHER = new FrameLimits(Connection.MAX_FRAME_BYTES, Connection.MAX_FRAME_BYTES);
 
 }

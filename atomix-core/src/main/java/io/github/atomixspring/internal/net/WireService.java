@@ -29,7 +29,7 @@ public interface WireService {
 	 * @param greeting its first frame
 	 * @param sink where the answers go
 	 * @return what takes its frames
-	 * @throws IOException to decline it
+	 * @throws IOException to refuse it; the peer is told the message
 	 */
 	FrameHandler accept(Greeting greeting, FrameSink sink) throws IOException;
 

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.Relay;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
@@ -30,33 +29,32 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests of members whose connections have died without a word, as after a partition: they
  * must not wait until TCP gives them up, which takes it minutes.
  */
 @Tag("slow")
+@EnabledOnOs(OS.LINUX)
 class DeadConnectionsIntegrationTests {
-
-	private final Map<String, Integer> ports = new HashMap<>();
 
 	private final Map<String, Relay> relays = new HashMap<>();
 
 	private final TestCluster cluster = TestCluster.builder(3).config(this::behindRelay).build();
 
 	private ServerConfig behindRelay(ServerConfig config) {
-		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
 		return TestConfig.from(config)
-			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port)))
+			.withBindHost(Relay.HIDDEN_HOST, false)
+
 			.build();
 	}
 
 	@BeforeEach
 	void start() {
 		this.cluster.start();
-		// Members look first whether the port that others know is free.
-		this.cluster.members()
-			.forEach((member) -> this.relays.put(member.id(), new Relay(member.port(), this.ports.get(member.id()))));
+		this.cluster.members().forEach((member) -> this.relays.put(member.id(), new Relay(member)));
 		awaitWrite();
 	}
 

@@ -33,14 +33,6 @@ import io.github.atomixspring.cluster.PortInUseException;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.testing.TestCluster;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.client.RaftClientConfigKeys;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.util.TimeDuration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +41,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -182,27 +173,6 @@ class FailedStartIntegrationTests {
 		TestMembers.engine(this.cluster.member("n1")).failOnLoad = null;
 		this.cluster.start("n1");
 		this.cluster.awaitLeader();
-	}
-
-	@Test
-	void theServicesOfRatisForClientsAreClosed() throws Exception {
-		this.cluster.start("n1");
-		this.cluster.awaitLeader();
-		var division = TestMembers.division(this.cluster.member("n1"));
-		RaftPeer peer = division.getPeer();
-		RaftProperties properties = new RaftProperties();
-		// The first call waits until the member has loaded gRPC, which can take seconds.
-		RaftClientConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.ONE_MINUTE);
-		try (RaftClient client = RaftClient.newBuilder()
-			.setProperties(properties)
-			.setRetryPolicy(RetryPolicies.noRetry())
-			.setRaftGroup(RaftGroup.valueOf(division.getGroup().getGroupId(), peer))
-			.build()) {
-			assertThatException().isThrownBy(() -> client.getGroupManagementApi(peer.getId()).list())
-				.withStackTraceContaining("PERMISSION_DENIED");
-			assertThatException().isThrownBy(() -> client.io().send(Message.EMPTY))
-				.withStackTraceContaining("PERMISSION_DENIED");
-		}
 	}
 
 	private void form() {

@@ -23,6 +23,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -43,20 +43,20 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.group.GroupChannel;
+import io.github.atomixspring.internal.net.Connection;
+import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.net.RecordingHandler;
+import io.github.atomixspring.internal.net.calls.CallFailedException;
+import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
+import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -72,6 +72,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests of a member that gets names and content from somebody who means it harm.
@@ -152,9 +153,9 @@ class HostileInputIntegrationTests {
 			}
 		}
 		for (byte[] content : canaries()) {
-			call(TestGrpc.OPEN_SESSION, content);
-			call(TestGrpc.name(PeerMethod.DESCRIBE), content);
-			call(TestGrpc.name(PeerMethod.JOIN), content);
+			sendAsSession(content);
+			call(PeerMethod.DESCRIBE, content);
+			call(PeerMethod.JOIN, content);
 		}
 		assertThat(LoadedClasses.contains(CANARY)).as("loaded").isFalse();
 		assertThat(System.getProperty(SONG)).isNull();
@@ -197,18 +198,22 @@ class HostileInputIntegrationTests {
 				: (type == List.class) ? List.of("a") : (type == Holder.class) ? new Holder("a") : "a";
 	}
 
-	private static void call(String method, byte[] content) {
-		MethodDescriptor<byte[], byte[]> raw = TestGrpc.unary(method);
-		ManagedChannel channel = NettyChannelBuilder.forTarget(MEMBER.address()).usePlaintext().build();
-		try {
-			assertThatExceptionOfType(StatusRuntimeException.class)
-				.isThrownBy(() -> ClientCalls.blockingUnaryCall(channel, raw,
-						CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), content))
-				.withMessageContaining("INVALID_ARGUMENT");
+	private static void call(PeerMethod method, byte[] content) {
+		try (NodeClient client = Transports.calls("caller", null, Scheduler.system("test"))) {
+			assertThat(catchThrowable(client.elect(MEMBER.address(), method, content, TestCluster.TIMEOUT)::join)
+				.getCause()).isInstanceOfSatisfying(CallFailedException.class,
+						(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.INVALID_ARGUMENT));
 		}
-		finally {
-			channel.shutdownNow();
-		}
+	}
+
+	private static void sendAsSession(byte[] content) {
+		RecordingHandler handler = new RecordingHandler();
+		Connection connection = Connection.to("test", MEMBER, null, new Greeting(Greeting.SESSION, 0, "caller"),
+				handler);
+		connection.send(content);
+		connection.start();
+		assertThat(handler.wasAccepted()).isTrue();
+		assertThat(handler.end()).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
 	}
 
 	@ParameterizedTest

@@ -42,9 +42,8 @@ class NodeClientIntegrationTests {
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	/**
-	 * An answer may have to wait until the state of its member can be read. All nodes of
-	 * a virtual machine, and Ratis, share the threads of gRPC, which therefore must not
-	 * be the ones that wait.
+	 * An answer may have to wait until the state of its member can be read. That must not
+	 * happen on a thread that the nodes of a virtual machine share.
 	 */
 	@Test
 	void anAnswerThatWaitsHoldsUpNoOtherNode() throws Exception {

@@ -22,6 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.ClusterMismatchException;
@@ -30,18 +33,18 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.net.calls.NodeClient;
+import io.github.atomixspring.internal.net.calls.PeerMethod;
+import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,24 +115,19 @@ class ReplacementIntegrationTests {
 	}
 
 	@Test
-	void requestsToAnotherIncarnationAreRefused() {
-		try (TestCluster cluster = TestMembers.counting(1).build().start()) {
+	void requestsToAnotherIncarnationAreRefused() throws IOException {
+		try (TestCluster cluster = TestMembers.counting(1).build().start();
+				NodeClient client = Transports.calls("n2", null, Scheduler.system("n2"))) {
 			cluster.awaitLeader();
 			RaftServer.Division division = TestMembers.division(cluster.member("n1"));
-			ManagedChannel channel = NettyChannelBuilder.forTarget(cluster.members().get(0).address())
-				.usePlaintext()
-				.build();
-			try {
-				var stub = RaftServerProtocolServiceGrpc.newBlockingStub(channel);
-				assertThatExceptionOfType(StatusRuntimeException.class)
-					.isThrownBy(() -> stub.requestVote(voteRequest(division, "n1@00000000")))
-					.withMessageContaining("another incarnation");
-				RequestVoteReplyProto reply = stub.requestVote(voteRequest(division, division.getId().toString()));
-				assertThat(reply.getServerReply().getSuccess()).isFalse();
-			}
-			finally {
-				channel.shutdownNow();
-			}
+			Function<String, CompletableFuture<byte[]>> vote = (receiver) -> client.elect(
+					cluster.members().get(0).address(), PeerMethod.REQUEST_VOTE,
+					voteRequest(division, receiver).toByteArray(), TestCluster.TIMEOUT);
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(vote.apply("n1@00000000")::join)
+				.withMessageContaining("another incarnation");
+			RequestVoteReplyProto reply = RequestVoteReplyProto
+				.parseFrom(vote.apply(division.getId().toString()).join());
+			assertThat(reply.getServerReply().getSuccess()).isFalse();
 		}
 	}
 

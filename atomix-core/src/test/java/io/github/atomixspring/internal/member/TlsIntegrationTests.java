@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
 
@@ -36,6 +36,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
@@ -44,11 +45,18 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.net.Connection;
+import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.net.RecordingHandler;
+import io.github.atomixspring.internal.net.calls.CallFailedException;
+import io.github.atomixspring.internal.net.calls.CallFailedException.Reason;
+import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
+import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -59,27 +67,6 @@ import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
-import org.apache.ratis.proto.grpc.RaftClientProtocolServiceGrpc;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
@@ -91,8 +78,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests of members that speak TLS: with each other, with clients and with strangers.
@@ -116,8 +103,6 @@ class TlsIntegrationTests {
 			new Stranger("an expired certificate", TlsConfig.of(expired())),
 			new Stranger("a certificate of tomorrow", TlsConfig
 				.of(authority.issue(Instant.now().plus(Duration.ofDays(1)), Duration.ofDays(1), "n1", "127.0.0.1"))));
-
-	private static final MethodDescriptor<byte[], byte[]> SESSION = TestGrpc.unary(TestGrpc.OPEN_SESSION);
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -207,22 +192,25 @@ class TlsIntegrationTests {
 		cluster.awaitLeader();
 		Member member = cluster.members().get(0);
 		TlsConfig client = TlsConfig.of(authority.issue("app", "app.example"));
-		for (MethodDescriptor<?, ?> method : methods()) {
+		for (PeerMethod method : PeerMethod.values()) {
 			for (Stranger stranger : STRANGERS) {
 				assertThat(call(member, method, stranger.tls())).as(stranger.name() + " calls " + method)
-					.isEqualTo(Status.Code.UNAVAILABLE);
+					.isInstanceOf(IOException.class)
+					.isNotInstanceOf(CallFailedException.class);
 			}
-			assertThat(call(member, method, client)).as("a client calls " + method)
-				.isEqualTo((method.getFullMethodName().equals(TestGrpc.name(PeerMethod.DESCRIBE)))
-						? Status.Code.INVALID_ARGUMENT : Status.Code.PERMISSION_DENIED);
+			assertThat(reason(call(member, method, client))).as("a client calls " + method)
+				.isEqualTo((method == PeerMethod.DESCRIBE) ? Reason.INVALID_ARGUMENT : Reason.PERMISSION_DENIED);
 		}
 		for (Stranger stranger : STRANGERS) {
-			assertThat(call(member, SESSION, stranger.tls())).isEqualTo(Status.Code.UNAVAILABLE);
+			assertThat(open(member, Greeting.SESSION, stranger.tls())).as(stranger.name()).isFalse();
+			assertThat(open(member, Greeting.LOG, stranger.tls())).as(stranger.name()).isFalse();
 		}
-		assertThat(call(member, SESSION, client)).isEqualTo(Status.Code.INVALID_ARGUMENT);
-		assertThat(call(member, TestGrpc.unary(PeerMethod.TERM), TlsConfig.of(authority.issue("n9", "127.0.0.1"))))
+		assertThat(open(member, Greeting.SESSION, client)).isTrue();
+		assertThat(open(member, Greeting.LOG, client)).isFalse();
+		assertThat(reason(call(member, PeerMethod.TERM, TlsConfig.of(authority.issue("n9", "127.0.0.1")))))
 			.as("a member is let in, and sent away for what it asks")
-			.isEqualTo(Status.Code.INVALID_ARGUMENT);
+			.isEqualTo(Reason.INVALID_ARGUMENT);
+
 		cluster.awaitLeader();
 		assertThat(refusals()).hasSizeLessThan(2 * (STRANGERS.size() + 1))
 			.anyMatch((line) -> line.contains("not use TLS"))
@@ -235,36 +223,37 @@ class TlsIntegrationTests {
 	}
 
 	@Test
-	void aStockRatisClientIsRefusedEveryCall() throws Exception {
-		TestCluster cluster = cluster().start();
-		String leader = cluster.awaitLeader();
-		RaftGroup group = TestMembers.division(cluster.member(leader)).getGroup();
-		List<Stranger> all = new ArrayList<>(STRANGERS);
-		all.add(new Stranger("a client", TlsConfig.of(authority.issue("app", "app.example"))));
-		all.add(new Stranger("a member", TlsConfig.of(authority.issue("n9", "127.0.0.1"))));
-		for (Stranger stranger : all) {
-			try (RaftClient ratis = ratis(group, stranger.tls())) {
-				RaftPeer peer = TestMembers.division(cluster.member(leader)).getPeer();
-				Map<String, RatisCall> calls = new HashMap<>();
-				calls.put("write", () -> ratis.io().send(Message.EMPTY));
-				calls.put("read", () -> ratis.io().sendReadOnly(Message.EMPTY));
-				calls.put("list", () -> ratis.getGroupManagementApi(peer.getId()).list());
-				calls.put("info", () -> ratis.getGroupManagementApi(peer.getId()).info(group.getGroupId()));
-				calls.put("transfer", () -> ratis.admin().transferLeadership(peer.getId(), 1000));
-				calls.put("snapshot", () -> ratis.getSnapshotManagementApi(peer.getId()).create(1000));
-				calls.put("setconf", () -> ratis.admin().setConfiguration(List.of(peer)));
-				calls.put("add", () -> ratis.getGroupManagementApi(peer.getId())
-					.add(RaftGroup.valueOf(RaftGroupId.randomId(), peer)));
-				calls.put("remove",
-						() -> ratis.getGroupManagementApi(peer.getId()).remove(group.getGroupId(), true, false));
-				calls.forEach((name, call) -> assertThatException().as(stranger.name() + ": " + name)
-					.isThrownBy(call::run)
-					.satisfies((ex) -> assertThat(ex).hasStackTraceContaining(stranger.expected())));
-			}
+	void clientIsToldOfAWrongRoleAndOfMissingTlsAndSoIsTheMember() {
+		TestCluster cluster = cluster(
+				(id) -> TlsConfig.of(authority.issue(id, "127.0.0.1")).withClients(List.of("app.example")))
+			.start();
+		cluster.awaitLeader();
+		assertThat(failureOfClient(cluster, TlsConfig.of(authority.issue("other", "other.example"))))
+			.contains("'CN=other'", "is not that of a client", "atomix.security.clients");
+		assertThat(failureOfClient(cluster, null)).contains("it uses TLS", "atomix.security.secret");
+		assertThat(refusals()).anyMatch((line) -> line.contains("'CN=other'") && line.contains("of a client"))
+			.anyMatch((line) -> line.contains("not use TLS"));
+		try (AtomixClient client = client(cluster, TlsConfig.of(authority.issue("app", "app.example")),
+				TestCluster.TIMEOUT)) {
+			assertThat(client.atomicLong("n").incrementAndGet()).isOne();
 		}
-		assertThat(TestMembers.division(cluster.member(cluster.awaitLeader())).getRaftConf().getCurrentPeers())
-			.hasSize(3);
-		assertThat(add(client(cluster, TlsConfig.of(authority.issue("app", "app.example"))))).isEqualTo(1);
+	}
+
+	private static @Nullable String failureOfClient(TestCluster cluster, @Nullable TlsConfig tls) {
+		try (AtomixClient client = client(cluster, tls, Duration.ofSeconds(5))) {
+			return catchThrowable(() -> client.atomicLong("n").get()).getMessage();
+		}
+	}
+
+	private static AtomixClient client(TestCluster cluster, @Nullable TlsConfig tls, Duration timeout) {
+		AtomixClient client = AtomixClient.builder()
+			.clusterName("test")
+			.members(cluster.members())
+			.tls(tls)
+			.operationTimeout(timeout)
+			.build();
+		client.start();
+		return client;
 	}
 
 	@Test
@@ -344,8 +333,7 @@ class TlsIntegrationTests {
 		assertThat(get(session)).isBetween((long) answered.get(), (long) load.get(120, TimeUnit.SECONDS));
 		TlsConfig old = TlsConfig.of(TlsCredentials
 			.of(new KeyManager[] { authority.issue("n9", "127.0.0.1").keyManager() }, next.trust().getTrustManagers()));
-		assertThat(call(cluster.members().get(0), TestGrpc.unary(PeerMethod.TERM), old))
-			.isEqualTo(Status.Code.UNAVAILABLE);
+		assertThat(open(cluster.members().get(0), Greeting.CALLS, old)).isFalse();
 	}
 
 	private static int addUntil(AtomicBoolean stopped, SessionClient session, AtomicInteger answered) {
@@ -451,57 +439,29 @@ class TlsIntegrationTests {
 		return authority.issue(Instant.now().minusSeconds(7200), Duration.ofHours(1), "n1", "127.0.0.1");
 	}
 
-	private static List<MethodDescriptor<?, ?>> methods() {
-		return Stream.concat(
-				Stream.of(TestGrpc.unary(PeerMethod.DESCRIBE), TestGrpc.unary(PeerMethod.JOIN),
-						TestGrpc.unary(PeerMethod.TERM)),
-				Stream
-					.of(RaftServerProtocolServiceGrpc.getServiceDescriptor(),
-							AdminProtocolServiceGrpc.getServiceDescriptor(),
-							RaftClientProtocolServiceGrpc.getServiceDescriptor())
-					.flatMap((service) -> service.getMethods().stream()))
-			.toList();
-	}
-
 	/**
-	 * Calls a method with bytes that no method understands.
-	 * @param tls the protection
-	 * @return the answer
+	 * Calls a method with bytes that no method understands, and returns why that fails.
 	 */
-	private static Status.Code call(Member member, MethodDescriptor<?, ?> method, @Nullable TlsConfig tls) {
-		MethodDescriptor<byte[], byte[]> raw = TestGrpc.unary(method.getFullMethodName());
-		ManagedChannel channel = TestGrpc.apply(NettyChannelBuilder.forTarget(member.address()), TestGrpc.client(tls))
-			.build();
-		try {
-			ClientCalls.blockingUnaryCall(channel, raw, CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS),
-					new byte[] { (byte) 0xff });
-			return Status.Code.OK;
-		}
-		catch (StatusRuntimeException ex) {
-			return ex.getStatus().getCode();
-		}
-		finally {
-			channel.shutdownNow();
+	private static Throwable call(Member member, PeerMethod method, @Nullable TlsConfig tls) {
+		try (NodeClient client = Transports.calls("caller", tls, Scheduler.system("test"))) {
+			return catchThrowable(
+					client.elect(member.address(), method, new byte[] { (byte) 0xff }, TestCluster.TIMEOUT)::join)
+				.getCause();
 		}
 	}
 
-	private static RaftClient ratis(RaftGroup group, @Nullable TlsConfig tls) {
-		Parameters parameters = new Parameters();
-		if (tls != null) {
-			GrpcConfigKeys.TLS.setConf(parameters,
-					GrpcTlsConfig.newBuilder()
-						.setKeyManager(tls.credentials().keyManager())
-						.setTrustManager(tls.credentials().trustManager())
-						.setMutualTls(true)
-						.setSslProvider(SslProvider.JDK)
-						.build());
-		}
-		return RaftClient.newBuilder()
-			.setProperties(new RaftProperties())
-			.setParameters(parameters)
-			.setRetryPolicy(RetryPolicies.noRetry())
-			.setRaftGroup(group)
-			.build();
+	private static Reason reason(Throwable failure) {
+		assertThat(failure).isInstanceOf(CallFailedException.class);
+		return ((CallFailedException) failure).reason();
+	}
+
+	private boolean open(Member member, byte service, @Nullable TlsConfig tls) {
+		RecordingHandler handler = new RecordingHandler();
+		Connection connection = Connection.to("test", member, TlsEngines.client(tls, member),
+				new Greeting(service, 0, "caller"), handler);
+		this.opened.add(0, () -> Connection.abortAll(List.of(connection)));
+		connection.start();
+		return handler.wasAccepted();
 	}
 
 	/**
@@ -511,20 +471,6 @@ class TlsIntegrationTests {
 	 * @param tls how it protects itself
 	 */
 	private record Stranger(String name, @Nullable TlsConfig tls) {
-
-		String expected() {
-			return (this.name.endsWith("client") || this.name.endsWith("member")) ? "PERMISSION_DENIED" : "UNAVAILABLE";
-		}
-
-	}
-
-	/**
-	 * A call of the client of Ratis.
-	 */
-	private interface RatisCall {
-
-		void run() throws Exception;
-
 	}
 
 }

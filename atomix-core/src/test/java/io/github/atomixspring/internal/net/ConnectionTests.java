@@ -34,7 +34,9 @@ import javax.net.ssl.SSLEngine;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
+import io.github.atomixspring.internal.net.tls.TlsMismatchException;
 import io.github.atomixspring.testing.TestAuthority;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -186,7 +188,7 @@ class ConnectionTests {
 		AtomicBoolean cutOff = new AtomicBoolean();
 		BufferBudget.Account stalled = BufferBudget.SESSIONS.openReceiving(Thread::yield, () -> cutOff.set(true));
 		try {
-			stalled.arrived(Runtime.getRuntime().maxMemory());
+			await().until(() -> stalled.reserve(Runtime.getRuntime().maxMemory()));
 			connection.send(new byte[1 << 20]);
 			assertThat(this.far.next()).hasSize(1 << 20);
 			assertThat(BufferBudget.SESSIONS.used()).isLessThan(Runtime.getRuntime().maxMemory());
@@ -243,10 +245,30 @@ class ConnectionTests {
 	}
 
 	@Test
-	void serverThatSpeaksHttpHasDeclined() throws Exception {
+	void serverThatSpeaksHttpIsNamed() throws Exception {
 		dial(null);
 		write("HTTP/1.1 400".getBytes(StandardCharsets.US_ASCII));
-		assertThat(this.near.end()).isInstanceOf(DeclinedException.class).hasMessageContaining("another protocol");
+		assertThat(this.near.end()).isInstanceOf(PeerProblemException.class)
+			.hasMessageContainingAll("127.0.0.1", "plain TCP");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void otherPrefaceIsAMismatchOfTls(boolean tls) throws Exception {
+		dial((tls) ? TlsConfig.of(CREDENTIALS) : null);
+		write(Greeting.preface(!tls));
+		assertThat(this.near.end()).isInstanceOf(TlsMismatchException.class);
+	}
+
+	@Test
+	void refusalHasTheBeginningOfALongReason() throws Exception {
+		dial(null);
+		write(Greeting.preface(false));
+		start(Connection.from("far", this.accepted, ByteBuffer.allocate(0), null, (greeting, sink) -> {
+			throw new IOException("it costs " + "€".repeat(1000));
+		}, (failure) -> {
+		}));
+		assertThat(this.near.end()).isInstanceOf(PeerProblemException.class).hasMessageContaining("it costs €€€");
 	}
 
 	@Test

@@ -35,8 +35,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -96,21 +94,16 @@ class WireFormatTests {
 	}
 
 	/**
-	 * Collects what the constants of a class encode, and the names of remote methods.
+	 * Collects what the constants of a class encode, and the codes of remote methods.
 	 */
 	private void collect(Class<?> type) throws ReflectiveOperationException {
 		for (Field field : type.getDeclaredFields()) {
 			if (Modifier.isStatic(field.getModifiers()) && field.getType() == MessageCodec.class) {
 				collectMessages((Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]);
 			}
-			if (Modifier.isStatic(field.getModifiers()) && field.getType() == MethodDescriptor.class) {
-				field.setAccessible(true);
-				this.samples.put("Method " + ((MethodDescriptor<?, ?>) field.get(null)).getFullMethodName(), "remote");
-			}
 			if (field.isEnumConstant() && type == PeerMethod.class) {
 				PeerMethod method = (PeerMethod) field.get(null);
-				this.samples.put("Method " + TestGrpc.name(method), "remote");
-				this.samples.put("Method " + TestGrpc.name(method) + " code " + method.code(), "remote");
+				this.samples.put("Method " + method + " code " + method.code(), "remote");
 			}
 		}
 	}

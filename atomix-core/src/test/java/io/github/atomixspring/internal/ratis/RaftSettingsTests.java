@@ -26,10 +26,11 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.net.FrameLimits;
 import io.github.atomixspring.internal.ratis.replication.ReplicationRpcType;
+import io.github.atomixspring.testing.LogWatch;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
@@ -62,13 +63,21 @@ class RaftSettingsTests {
 	}
 
 	@Test
-	void serverBindsToTheConfiguredHost() {
-		assertThat(GrpcConfigKeys.Server.host(this.properties)).isEqualTo("127.0.0.1");
-		assertThat(GrpcConfigKeys.Server.port(this.properties)).isEqualTo(5001);
-		assertThat(GrpcConfigKeys.Client.port(this.properties)).isEqualTo(5001);
-		assertThat(GrpcConfigKeys.Admin.port(this.properties)).isEqualTo(5001);
+	void serverUsesOurTransport() {
 		assertThat(RaftConfigKeys.Rpc.type(this.properties, (text) -> {
 		}).name()).isEqualTo(ReplicationRpcType.class.getName());
+	}
+
+	@Test
+	void settingsOfOtherTransportsAreReportedAsHavingNoEffect() {
+		Map<String, String> settings = Map.of("raft.grpc.server.port", "7", "raft.server.log.force.sync.num", "7");
+		try (LogWatch log = new LogWatch()) {
+			RaftSettings.of(TestConfig.from(this.config).withRaftProperties(settings).build());
+			assertThat(log.lines()).filteredOn((line) -> line.contains("no effect"))
+				.singleElement()
+				.asString()
+				.contains("'atomix.raft.properties.raft.grpc.server.port'", "Remove it");
+		}
 	}
 
 	@Test
@@ -96,8 +105,7 @@ class RaftSettingsTests {
 		long entry = RaftServerConfigKeys.Log.Appender.bufferByteLimit(this.properties).getSize();
 		assertThat(RaftServerConfigKeys.Log.writeBufferSize(this.properties).getSize())
 			.isGreaterThanOrEqualTo(entry + 8);
-		assertThat((long) GrpcConfigKeys.messageSizeMax(this.properties, (text) -> {
-		}).getSize()).isGreaterThanOrEqualTo(entry + MIB);
+		assertThat((long) FrameLimits.OTHER.later()).isGreaterThanOrEqualTo(entry + MIB);
 		assertThat(RaftServerConfigKeys.Log.queueByteLimit(this.properties).getSize()).isGreaterThanOrEqualTo(entry);
 	}
 

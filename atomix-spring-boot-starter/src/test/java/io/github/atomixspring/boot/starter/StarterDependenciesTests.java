@@ -62,7 +62,6 @@ class StarterDependenciesTests {
 			io.github.atomixspring:atomix-spring-boot-autoconfigure
 			org.apache.ratis:ratis-client
 			org.apache.ratis:ratis-common
-			org.apache.ratis:ratis-grpc
 			org.apache.ratis:ratis-metrics-api
 			org.apache.ratis:ratis-proto
 			org.apache.ratis:ratis-server

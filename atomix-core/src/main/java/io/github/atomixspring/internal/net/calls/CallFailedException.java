@@ -48,7 +48,7 @@ public final class CallFailedException extends IOException {
 	}
 
 	/**
-	 * Why a call has failed. Both transports use these names and codes.
+	 * Why a call has failed, with its code on the wire.
 	 */
 	public enum Reason {
 

@@ -19,8 +19,7 @@ package io.github.atomixspring.internal.net.calls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls between members. On the wire, a method is identified by its code, and over
- * the fallback transport by its name. Both transports carry the same bytes.
+ * The calls between members. On the wire, a method is identified by its code.
  */
 public enum PeerMethod {
 

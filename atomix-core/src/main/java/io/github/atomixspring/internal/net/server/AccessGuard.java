@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.net.server;
 import java.net.SocketAddress;
 
 import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.net.tls.CertificateNames;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes connections and calls by their certificate, on both transports. Members may
- * use everything; clients may only open sessions and request the description of the
- * member.
+ * Authorizes connections and calls by their certificate. Members may use everything;
+ * clients may only open sessions and request the description of the member.
  */
-public final class AccessGuard {
+final class AccessGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(AccessGuard.class);
 
@@ -46,32 +46,34 @@ public final class AccessGuard {
 	}
 
 	/**
-	 * Returns whether a certificate may open a wire connection to a service. Calls are
-	 * then checked one by one, since a node may become a member while it is connected.
+	 * Checks a connection to a service. Calls are then checked one by one, since a node
+	 * may become a member while it is connected.
+	 * @return why the connection is refused, or null if it is permitted
 	 */
-	boolean admits(CertificateNames names, byte service) {
-		return (service == Greeting.LOG) ? this.roles.isMember(names) : this.roles.isClient(names);
+	@Nullable String refusalReason(CertificateNames names, byte service) {
+		return problem(names, service != Greeting.LOG);
 	}
 
 	/**
-	 * Checks a call, and logs a refusal.
-	 * @param names the names in the certificate, or null if there is none
-	 * @param method the name of the method
-	 * @param forClients whether the call opens a session or asks for the description,
-	 * which a new member also needs before it has become one
+	 * Checks a call, and logs a refusal. A new member needs the description before it has
+	 * become one.
 	 * @return why the call is refused, or null if it is permitted
 	 */
-	public @Nullable String refusalReason(@Nullable CertificateNames names, String method, boolean forClients,
-			@Nullable SocketAddress peer) {
-		if (names != null && ((forClients) ? this.roles.isClient(names) : this.roles.isMember(names))) {
-			return null;
-		}
-		String problem = "the certificate " + names + " is not that of a " + ((forClients) ? "client" : "member")
-				+ " of this cluster";
-		if (this.warnings.isDue(String.valueOf(names))) {
+	@Nullable String refusalReason(CertificateNames names, PeerMethod method, @Nullable SocketAddress peer) {
+		String problem = problem(names, method == PeerMethod.DESCRIBE);
+		if (problem != null && this.warnings.isDue(String.valueOf(names))) {
 			logger.warn("Instance '{}' refused {} to {}: {}", this.node, method, peer, problem);
 		}
 		return problem;
+	}
+
+	private @Nullable String problem(CertificateNames names, boolean forClients) {
+		if ((forClients) ? this.roles.isClient(names) : this.roles.isMember(names)) {
+			return null;
+		}
+		return "the certificate " + names + " is not that of a " + ((forClients) ? "client" : "member")
+				+ " of this cluster. Use another certificate, or check atomix.security."
+				+ ((forClients) ? "clients" : "members");
 	}
 
 }

@@ -41,13 +41,13 @@ import org.slf4j.LoggerFactory;
  * Answers the calls that arrive over the wire. Each call runs on a thread of a pool, so
  * that one that waits for the disk delays no other.
  */
-public final class CallService {
+final class CallService {
 
 	/**
 	 * The limit of the calls on one connection that are not answered yet, and also of the
 	 * calls that may arrive while the peer does not read its answers.
 	 */
-	public static final int MAX_CALLS = 1000;
+	static final int MAX_CALLS = 1000;
 
 	private static final Logger logger = LoggerFactory.getLogger(CallService.class);
 

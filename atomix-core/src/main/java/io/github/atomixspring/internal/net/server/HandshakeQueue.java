@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * handshakes shared the CPU, they would all time out together, and starve the election.
  * So clients take turns, while the connections between members never wait for a turn.
  * <p>
- * The newest client comes first. Clients of earlier releases give up after two seconds,
- * so the work for the oldest would be lost. Thread-safe.
+ * The newest client comes first. The oldest is the most likely to give up, and the work
+ * for it would then be lost. Thread-safe.
  */
 final class HandshakeQueue {
 

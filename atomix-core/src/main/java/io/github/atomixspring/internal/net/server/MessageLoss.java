@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * For tests of network faults: drops the messages at the port of a member that a
  * {@link NetworkFilter} blocks.
  */
-public final class MessageLoss {
+final class MessageLoss {
 
 	private static final Logger logger = LoggerFactory.getLogger(MessageLoss.class);
 
@@ -53,7 +53,7 @@ public final class MessageLoss {
 
 	private volatile boolean closed;
 
-	public MessageLoss(String member, NetworkFilter filter) {
+	MessageLoss(String member, NetworkFilter filter) {
 		this.member = member;
 		this.filter = filter;
 	}
@@ -96,7 +96,7 @@ public final class MessageLoss {
 		this.closed = true;
 	}
 
-	public boolean isBlocked(String sender) {
+	boolean isBlocked(String sender) {
 		return !this.filter.passes(sender, this.member);
 	}
 
@@ -104,7 +104,7 @@ public final class MessageLoss {
 	 * Ends a call or a connection that has lost a message, once its sender is let through
 	 * again.
 	 */
-	public void whenHealed(String sender, Runnable abort) {
+	void whenHealed(String sender, Runnable abort) {
 		this.lossy.put(abort, sender);
 		checkSoon();
 	}

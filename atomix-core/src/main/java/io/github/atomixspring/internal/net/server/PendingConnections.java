@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * When the limit is exceeded, the oldest connection is closed. A node completes its
  * handshake within milliseconds, so the oldest is the least likely to be one.
  */
-public final class PendingConnections {
+final class PendingConnections {
 
 	/**
 	 * The connections that have not identified themselves yet. When one more arrives, the
@@ -44,7 +44,7 @@ public final class PendingConnections {
 	 * How long a connection may take until it has named its protocol or ended its
 	 * handshake.
 	 */
-	public static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
+	static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
 	private final int limit;
 
@@ -63,7 +63,7 @@ public final class PendingConnections {
 	 * @return the registration, which is closed when the handshake is complete or the
 	 * connection has ended
 	 */
-	public Registration register(Runnable close) {
+	Registration register(Runnable close) {
 		Pending added = new Pending(close);
 		Pending oldest;
 		synchronized (this) {

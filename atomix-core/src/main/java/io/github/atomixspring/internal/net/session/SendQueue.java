@@ -28,10 +28,10 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flow control for what a member sends over a link, on either transport. A frame is
- * encoded when the one before has left, and a large one when the budget of all links has
- * room for it. Until then it waits among the {@link WaitingFrames}. If nothing waits, the
- * thread that brings a frame writes it.
+ * Flow control for what a member sends over a link. A frame is encoded when the one
+ * before has left, and a large one when the budget of all links has room for it. Until
+ * then it waits among the {@link WaitingFrames}. If nothing waits, the thread that brings
+ * a frame writes it.
  */
 public final class SendQueue implements LinkHandler {
 

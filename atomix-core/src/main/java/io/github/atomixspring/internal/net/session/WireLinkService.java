@@ -51,7 +51,9 @@ public final class WireLinkService implements WireService {
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) throws IOException {
 		if (greeting.partition() < 0 || greeting.partition() >= this.acceptors.size()) {
-			throw new IOException("there is no partition " + greeting.partition());
+			throw new IOException("the member has " + this.acceptors.size()
+					+ " partition(s), and the connection asks for another one: "
+					+ "set the same number (atomix.partitions) on all instances");
 		}
 		SendQueue queue = new SendQueue(sink, BufferBudget.SESSIONS, this.nanoClock);
 		return new Inbound(this.acceptors.get(greeting.partition()).accept(queue), queue);

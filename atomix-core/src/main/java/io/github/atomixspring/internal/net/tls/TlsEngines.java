@@ -42,7 +42,7 @@ public final class TlsEngines {
 	private static final List<String> DEFAULT_PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
 	/**
-	 * The cipher suites that HTTP/2 allows, so that both transports offer the same.
+	 * The cipher suites with forward secrecy and authenticated encryption.
 	 */
 	private static final List<String> DEFAULT_CIPHERS = List.of("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
 			"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",

@@ -19,17 +19,12 @@ package io.github.atomixspring.internal.net.tls;
 import java.io.IOException;
 
 /**
- * The other end of a connection behaves as it would if only one end used TLS.
+ * Only one end of a connection uses TLS.
  */
 public final class TlsMismatchException extends IOException {
 
-	/**
-	 * Creates an exception. The symptom is not its cause, since {@link PeerProblem}
-	 * prefers what a cause says.
-	 */
-	public TlsMismatchException(Throwable symptom) {
-		super(symptom.getMessage());
-		addSuppressed(symptom);
+	public TlsMismatchException() {
+		super("only one end uses TLS");
 	}
 
 }

@@ -35,9 +35,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Routes the requests of leaders, from either transport, through the
- * {@link FollowerGuard} of their division, and those of candidates through the
- * {@link VoteRecorder}.
+ * Routes the requests of leaders through the {@link FollowerGuard} of their division, and
+ * those of candidates through the {@link VoteRecorder}.
  */
 public final class GuardedServer {
 

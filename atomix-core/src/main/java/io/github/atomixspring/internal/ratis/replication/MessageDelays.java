@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * For tests of network faults: lets a {@link NetworkFilter} delay, reorder and duplicate
- * Raft messages at the port of a member, on both transports.
+ * Raft messages at the port of a member.
  */
 public final class MessageDelays {
 

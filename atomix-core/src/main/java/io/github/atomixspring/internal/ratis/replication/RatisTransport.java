@@ -57,8 +57,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The transport that Ratis sees. It opens the {@link Port}, and sends the calls of
  * elections through the {@link NodeClient}, whose connections are replaced when they fail
- * and have no back-off. Ratis's own channels have neither property. Needed up to Ratis
- * 3.3.0.
+ * and have no back-off.
  * <p>
  * This is the object that {@link RaftServer#getServerRpc()} returns, so it is also how
  * other classes find the {@link GuardedServer} and the {@link Replication} of a server.

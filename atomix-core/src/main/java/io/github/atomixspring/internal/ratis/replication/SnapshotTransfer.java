@@ -63,8 +63,6 @@ final class SnapshotTransfer {
 		int chunkBytes = RaftServerConfigKeys.Log.Appender
 			.snapshotChunkSizeMax(appender.getServer().getRaftServer().getProperties())
 			.getSizeInt();
-		// All attempts use the same request id, because followers of earlier releases
-		// keep a temporary directory for each id. Needed up to Ratis 3.3.0.
 		SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder()
 			.setRequestId(snapshot.getTerm() + "_" + snapshot.getIndex())
 			.setTermIndex(snapshot.getTermIndex().toProto())

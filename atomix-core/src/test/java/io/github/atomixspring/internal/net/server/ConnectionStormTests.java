@@ -32,7 +32,6 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.net.Connection;
-import io.github.atomixspring.internal.net.DeclinedException;
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.RecordingHandler;
 import io.github.atomixspring.internal.net.WireService;
@@ -123,15 +122,6 @@ class ConnectionStormTests {
 	}
 
 	@Test
-	void waitingTlsClientOfAnEarlierReleaseIsNotPinged() throws IOException {
-		open(true);
-		stall(HandshakeQueue.MAX_TURNS);
-		Socket earlier = begin("\026");
-		assertThat(begin("\026atomix/client").getInputStream().readNBytes(8)).hasSize(8).containsOnly(0);
-		assertThat(earlier.getInputStream().available()).isZero();
-	}
-
-	@Test
 	void clientThatHasLeftGetsNoThread() throws IOException {
 		open(true);
 		stall(HandshakeQueue.MAX_TURNS);
@@ -145,7 +135,7 @@ class ConnectionStormTests {
 	@Test
 	void portThatCannotStartAThreadGivesUpThoseOfItsExtraSessions() throws IOException {
 		open(false);
-		for (int i = 0; i < SessionConnectionLimit.MIN; i++) {
+		for (int i = 0; i < ConnectionLimit.MIN; i++) {
 			assertThat(connect(Greeting.SESSION).wasAccepted()).isTrue();
 		}
 		RecordingHandler extra = connect(Greeting.SESSION);
@@ -156,7 +146,7 @@ class ConnectionStormTests {
 			assertThat(extra.end()).isInstanceOf(IOException.class);
 			assertThat(log.lines()).anyMatch((line) -> line.contains("TasksMax"));
 		}
-		assertThat(connect(Greeting.SESSION).end()).isInstanceOf(DeclinedException.class);
+		assertThat(connect(Greeting.SESSION).end()).hasMessageContainingAll("run out of threads", "TasksMax");
 		assertThat(connect(Greeting.LOG).wasAccepted()).isTrue();
 	}
 
@@ -172,7 +162,8 @@ class ConnectionStormTests {
 		WireService service = (greeting, sink) -> new RecordingHandler();
 		this.port = new WirePort(config,
 				Map.of(Greeting.SESSION, service, Greeting.LOG, service, Greeting.CALLS, service),
-				mock(CallService.class), null, refusals, waiting, SessionConnectionLimit.MAX);
+				mock(CallService.class), null, refusals, waiting,
+				new ConnectionPermits(ConnectionLimit.MAX, "n1"::equals));
 		Acceptor.Routes routes = mock();
 		given(routes.isSecure()).willReturn(secure);
 		willAnswer((call) -> {

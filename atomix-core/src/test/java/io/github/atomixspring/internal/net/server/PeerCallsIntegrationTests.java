@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -33,7 +32,10 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+
+import javax.net.ssl.SSLEngine;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
@@ -50,7 +52,6 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.ratis.Transports;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -58,13 +59,6 @@ import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
-import org.apache.ratis.thirdparty.io.grpc.Attributes;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -78,8 +72,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests of the calls from a {@link NodeClient} to a {@link Port}, and to a gRPC server
- * that stands in for a member of an earlier release.
+ * Tests of the calls from a {@link NodeClient} to a {@link Port}.
  */
 @Tag("full-length")
 class PeerCallsIntegrationTests {
@@ -116,36 +109,10 @@ class PeerCallsIntegrationTests {
 		CallHandler current = (method, request) -> this.handler.call(method, request);
 		Port port = new Port(
 				settings.apply(TestConfig.of("test", "n1", List.of(this.member), Path.of("unused"))).build(), List::of,
-				new PortServices(List.of(), current, this.firewall), mock(WireService.class), current,
-				(access, pending, refusals, loss) -> {
-					throw new AssertionError("The call has used gRPC");
-				});
+				new PortServices(List.of(), current, this.firewall), mock(WireService.class), current);
 		this.opened.push(port::closeConnections);
 		port.open(this.address);
 		return port;
-	}
-
-	private Server openEarlierRelease(AtomicInteger connections) throws IOException {
-		MethodDescriptor<byte[], byte[]> term = TestGrpc.unary(PeerMethod.TERM);
-		Server server = NettyServerBuilder.forAddress(this.address)
-			.addService(ServerServiceDefinition.builder(Objects.requireNonNull(term.getServiceName()))
-				.addMethod(term, ServerCalls.asyncUnaryCall((request, observer) -> {
-					observer.onNext(new byte[0]);
-					observer.onCompleted();
-				}))
-				.build())
-			.addTransportFilter(new ServerTransportFilter() {
-
-				@Override
-				public Attributes transportReady(Attributes attributes) {
-					connections.incrementAndGet();
-					return attributes;
-				}
-
-			})
-			.build();
-		this.opened.push(() -> server.shutdownNow().awaitTermination());
-		return server.start();
 	}
 
 	private CompletableFuture<byte[]> call(PeerMethod method) {
@@ -251,40 +218,30 @@ class PeerCallsIntegrationTests {
 	}
 
 	@Test
-	void memberIsReachedAfterAnUpgradeAndAfterARollback() throws Exception {
+	void memberIsReachedAfterARestart() throws IOException {
 		assertThat(failureOf(call(PeerMethod.TERM))).isInstanceOf(ConnectException.class);
-		AtomicInteger connections = new AtomicInteger();
-		Server earlier = openEarlierRelease(connections);
-		for (int i = 0; i < 10; i++) {
-			assertThat(call(PeerMethod.TERM).join()).isEmpty();
-			assertThat(NodeClient.isUnimplemented(failureOf(call(PeerMethod.COMMIT)))).isTrue();
-		}
-		assertThat(connections).hasValue(1);
-
-		earlier.shutdownNow().awaitTermination();
-		Awaitility.await().until(() -> FreePorts.isFree(this.member.port()));
-		Port upgraded = openPort();
+		Port first = openPort();
+		assertThat(call(PeerMethod.TERM).join()).isEqualTo(REQUEST);
+		first.closeConnections();
+		assertThat(failureOf(call(PeerMethod.TERM))).isInstanceOf(IOException.class);
+		openPort();
 		Awaitility.await().ignoreExceptions().until(() -> Arrays.equals(call(PeerMethod.TERM).join(), REQUEST));
-
-		upgraded.closeConnections();
-		openEarlierRelease(connections);
-		Awaitility.await().ignoreExceptions().until(() -> call(PeerMethod.TERM).join().length == 0);
 	}
 
 	@Test
-	void memberThatStopsDuringTheHandshakeHasNotDeclinedTheWire() throws IOException {
-		ServerSocket stopping = new ServerSocket();
-		this.opened.push(stopping);
-		stopping.bind(this.address);
-		CompletableFuture<byte[]> call = call(PeerMethod.TERM);
-		try (Socket accepted = stopping.accept()) {
-			stopping.close();
+	void callAfterAHangUpDuringTheHandshakeGetsANewConnection() throws IOException {
+		try (ServerSocket stopping = new ServerSocket()) {
+			stopping.bind(this.address);
+			CompletableFuture<byte[]> call = call(PeerMethod.TERM);
+			stopping.accept().close();
+			assertThat(failureOf(call)).isInstanceOf(IOException.class);
 		}
-		assertThat(failureOf(call)).isInstanceOf(ConnectException.class);
+		openPort();
+		assertThat(call(PeerMethod.TERM).join()).isEqualTo(REQUEST);
 	}
 
 	@Test
-	void handshakeThatTimesOutWhileTheCallerIsPausedIsRepeatedOverTheWire() throws IOException {
+	void handshakeThatTimesOutWhileTheCallerIsPausedEndsOnlyThatConnection() throws IOException {
 		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("n1", "127.0.0.1"));
 		Deque<Runnable> timeouts = new ConcurrentLinkedDeque<>();
 		Scheduler scheduler = mock(Scheduler.class);
@@ -296,17 +253,22 @@ class PeerCallsIntegrationTests {
 		});
 		openPort((config) -> config.withTls(tls).withScheduler(scheduler));
 		AtomicBoolean paused = new AtomicBoolean(true);
-		RecordingHandler caller = new RecordingHandler();
+
 		// The engine is created in the middle of the handshake, after the port's echo.
-		Connection connection = Connection.to("test", this.member, () -> {
+		Supplier<SSLEngine> engines = () -> {
 			if (paused.getAndSet(false)) {
 				timeouts.removeLast().run();
 			}
 			return Objects.requireNonNull(TlsEngines.client(tls, this.member)).get();
-		}, new Greeting(Greeting.CALLS, 0, "n2"), caller);
-		this.opened.push(() -> Connection.abortAll(List.of(connection)));
-		connection.start();
-		assertThat(caller.wasAccepted()).isTrue();
+		};
+		for (boolean accepted : List.of(false, true)) {
+			RecordingHandler caller = new RecordingHandler();
+			Connection connection = Connection.to("test", this.member, engines, new Greeting(Greeting.CALLS, 0, "n2"),
+					caller);
+			this.opened.push(() -> Connection.abortAll(List.of(connection)));
+			connection.start();
+			assertThat(caller.wasAccepted()).isEqualTo(accepted);
+		}
 	}
 
 }

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.net.server;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -33,9 +32,9 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.ratis.grpc.GrpcPort;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -53,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests of the port of a member to which comes what is not from a node: it is sent away
@@ -63,20 +63,12 @@ class PortNoiseIntegrationTests {
 
 	private static final PrimitiveId COUNTER = PrimitiveId.of(PrimitiveType.LONG, "counter");
 
-	private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-
-	private static final byte[] SETTINGS = { 0, 0, 0, 4, 0, 0, 0, 0, 0 };
+	private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
 	private static final int REPETITIONS = 100;
 
 	/** More than these are too much for all the noise of a test, seconds long. */
 	private static final int LINES = 12;
-
-	/**
-	 * One more than are allowed: the member must have read all when it hangs up, or its
-	 * last words may be lost.
-	 */
-	private static final int RESETS = GrpcPort.MAX_RESETS + 1;
 
 	private final TestAuthority authority = new TestAuthority("authority");
 
@@ -135,15 +127,16 @@ class PortNoiseIntegrationTests {
 			for (int i = 0; i < REPETITIONS; i++) {
 				greet(request("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"));
 				greet(request("POST / HTTP/1.1\r\nHost: localhost\r\n\r\n"));
-				greet(request("PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"));
+				greet(request("ATOMIX WIRE/2 SIMPLE\r\n\r\n"));
 				greet(helloOfTls());
 				byte[] rubbish = new byte[100];
 				random.nextBytes(rubbish);
 				// Not what could be the beginning of a long record of an old TLS.
 				rubbish[0] = 'x';
 				greet(rubbish);
-				greet(concat(PREFACE, rubbish));
-				greet(concat(PREFACE, SETTINGS, rubbish));
+				greet(concat(HTTP2, rubbish));
+				greet(Greeting.preface(!tls));
+				greetAfterPreface(tls, rubbish);
 				greet(new byte[0]);
 			}
 			add(client);
@@ -155,19 +148,22 @@ class PortNoiseIntegrationTests {
 	}
 
 	@Test
-	void connectionThatTakesBackItsCallsAllTheTimeIsEnded() throws Exception {
+	void connectionThatCallsAllTheTimeAndReadsNoAnswerIsEnded() throws Exception {
 		SessionClient client = start(false);
 		add(client);
-		try (LogWatch log = new LogWatch(); Socket socket = new Socket(member().host(), member().port())) {
-			socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
-			ByteBuffer frames = ByteBuffer.allocate(32 * RESETS).put(PREFACE).put(SETTINGS);
-			for (int stream = 1; stream < 2 * RESETS; stream += 2) {
-				// POST, http, and the path /x; then its reset.
-				frames.put(frame(1, 4, stream, new byte[] { (byte) 0x83, (byte) 0x86, 4, 2, '/', 'x' }));
-				frames.put(frame(3, 0, stream, new byte[] { 0, 0, 0, 8 }));
+		try (LogWatch log = new LogWatch(); Socket socket = openAfterPreface(false)) {
+			socket.getOutputStream().write(new byte[] { 0, 0, 0, 5, Greeting.CALLS, 0, 0, 0, 0 });
+			ByteBuffer calls = ByteBuffer.allocate(9 * 1000);
+			while (calls.hasRemaining()) {
+				// The length, the id of the call, and a method that does not exist.
+				calls.putInt(5).putInt(1).put((byte) 99);
 			}
-			socket.getOutputStream().write(frames.array(), 0, frames.position());
-			assertThat(errorOfGoAway(drain(socket))).as("ENHANCE_YOUR_CALM").isEqualTo(11);
+			assertThatIOException().isThrownBy(() -> {
+				for (int i = 0; i < 10_000; i++) {
+					socket.getOutputStream().write(calls.array());
+				}
+			});
+			Awaitility.await().until(() -> lines(log).stream().anyMatch((line) -> line.contains("does not read")));
 			assertThat(lines(log)).as("lines of the log").hasSizeLessThan(LINES);
 		}
 		add(client);
@@ -178,31 +174,6 @@ class PortNoiseIntegrationTests {
 	 */
 	private static List<String> lines(LogWatch log) {
 		return log.lines().stream().filter((line) -> !line.contains("JvmPauseMonitor")).toList();
-	}
-
-	private static int errorOfGoAway(byte[] answer) {
-		ByteBuffer frames = ByteBuffer.wrap(answer);
-		while (frames.remaining() >= 9) {
-			int length = frames.getInt() >>> 8;
-			int type = frames.get(frames.position() - 1);
-			int payload = frames.position() + 5;
-			if (type == 7) {
-				return frames.getInt(payload + 4);
-			}
-			frames.position(payload + length);
-		}
-		return -1;
-	}
-
-	private static byte[] frame(int type, int flags, int stream, byte[] payload) {
-		return ByteBuffer.allocate(9 + payload.length)
-			.put((byte) 0)
-			.putShort((short) payload.length)
-			.put((byte) type)
-			.put((byte) flags)
-			.putInt(stream)
-			.put(payload)
-			.array();
 	}
 
 	private static byte[] request(String text) {
@@ -236,16 +207,29 @@ class PortNoiseIntegrationTests {
 		}
 	}
 
-	private static byte[] drain(Socket socket) throws IOException {
-		ByteArrayOutputStream answer = new ByteArrayOutputStream();
+	private void greetAfterPreface(boolean tls, byte[] bytes) throws IOException {
+		try (Socket socket = openAfterPreface(tls)) {
+			socket.getOutputStream().write(bytes);
+			drain(socket);
+		}
+	}
+
+	private Socket openAfterPreface(boolean tls) throws IOException {
+		Socket socket = new Socket(member().host(), member().port());
+		socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
+		socket.getOutputStream().write(Greeting.preface(tls));
+		socket.getInputStream().skipNBytes(Greeting.preface(tls).length);
+		return socket;
+	}
+
+	private static void drain(Socket socket) throws IOException {
 		try {
-			socket.getInputStream().transferTo(answer);
+			socket.getInputStream().readAllBytes();
 		}
 		catch (SocketException ex) {
 			// It hung up before it had read all.
 			assertThat(ex).hasMessageContaining("reset");
 		}
-		return answer.toByteArray();
 	}
 
 	@ParameterizedTest
@@ -258,7 +242,7 @@ class PortNoiseIntegrationTests {
 	@Test
 	@Tag("long")
 	void slowConnectionsHaveALimit() throws Exception {
-		openSilent(false, PendingConnections.LIMIT + 200, new byte[] { 'P', 'R' });
+		openSilent(false, PendingConnections.LIMIT + 200, new byte[] { 'A', 'T' });
 	}
 
 	@Test

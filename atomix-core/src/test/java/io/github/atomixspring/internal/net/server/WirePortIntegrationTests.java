@@ -19,9 +19,10 @@ package io.github.atomixspring.internal.net.server;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,12 +38,8 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.RecordingHandler;
-import io.github.atomixspring.internal.net.calls.DescribeRequest;
-import io.github.atomixspring.internal.net.calls.NodeClient;
-import io.github.atomixspring.internal.net.calls.NodeDescription;
+import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
-import io.github.atomixspring.internal.ratis.Transports;
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
@@ -57,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of who gets a connection of the wire. Nodes would go on with gRPC without one.
+ * Tests of who gets a connection, and of what the others are told.
  */
 @Tag("full-length")
 class WirePortIntegrationTests {
@@ -92,16 +89,23 @@ class WirePortIntegrationTests {
 		this.sockets.forEach(Acceptor::close);
 	}
 
-	// Thousands of these need no threads, and few file descriptors.
-	private boolean openRawSession(Member member) throws IOException {
+	// Thousands of these need no threads at this end, and few file descriptors.
+	private boolean openRaw(Member member, byte service, String node) throws IOException {
 		Socket socket = new Socket(member.host(), member.port());
 		this.sockets.add(socket);
 		socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
 		DataInputStream input = new DataInputStream(socket.getInputStream());
 		socket.getOutputStream().write(Greeting.preface(false));
 		input.skipNBytes(Greeting.preface(false).length);
-		socket.getOutputStream().write(new byte[] { 0, 0, 0, 5, Greeting.SESSION, 0, 0, 0, 0 });
-		return input.readInt() >= 0;
+		byte[] id = node.getBytes(StandardCharsets.UTF_8);
+		socket.getOutputStream()
+			.write(ByteBuffer.allocate(9 + id.length).putInt(5 + id.length).put(service).putInt(0).put(id).array());
+		int length;
+		do {
+			length = input.readInt();
+		}
+		while (length == 0);
+		return input.readByte() == service;
 	}
 
 	private RecordingHandler connect(Member member, @Nullable TlsConfig tls, byte service, byte[]... frames) {
@@ -157,39 +161,58 @@ class WirePortIntegrationTests {
 	}
 
 	@Test
-	void callsBeyondTheLimitAreAnsweredOverGrpcAndLeaveRoomForMembers() {
-		Member member = secure.members().get(0);
-		for (int i = 0; i < WirePort.MAX_REPORT_CONNECTIONS; i++) {
-			// The connections of other tests may still be closing.
-			Awaitility.await()
-				.pollDelay(Duration.ZERO)
-				.until(() -> connect(member, MEMBER, Greeting.REPORTS).wasAccepted());
+	void wrongRoleIsNamedAtBothEnds() {
+		try (LogWatch log = new LogWatch()) {
+			TlsConfig app = TlsConfig.of(authority.issue("intruder", "app.example"));
+			String problem = "'CN=intruder' [app.example] is not that of a member";
+			assertThat(connect(secure.members().get(0), app, Greeting.LOG).end())
+				.isInstanceOf(PeerProblemException.class)
+				.hasMessageContainingAll(problem, "atomix.security.members");
+			assertThat(log.lines()).anyMatch((line) -> line.contains("refused") && line.contains(problem));
 		}
-		assertThat(connect(member, MEMBER, Greeting.REPORTS).wasAccepted()).isFalse();
-		assertThat(connect(member, MEMBER, Greeting.CALLS).wasAccepted()).isTrue();
-		try (NodeClient client = Transports.reports("app", MEMBER, Scheduler.system("app"))) {
-			DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, "test", null, "app", List.of());
-			assertThat(client.describe(member, request, TestCluster.TIMEOUT).join().node()).isEqualTo("n1");
-		}
-		close();
-		Awaitility.await().until(() -> connect(member, MEMBER, Greeting.REPORTS).wasAccepted());
 	}
 
 	@Test
-	void clientsBeyondTheLimitAreServedOverGrpcAndLeaveRoomForTheLog() throws IOException {
+	void sessionOfAPartitionThatDoesNotExistIsToldOfTheProperty() {
+		Member member = secure.members().get(0);
+		RecordingHandler handler = new RecordingHandler();
+		Connection
+			.to("test", member, TlsEngines.client(MEMBER, member), new Greeting(Greeting.SESSION, 1, "other"), handler)
+			.start();
+		assertThat(handler.end()).hasMessageContainingAll("1 partition", "atomix.partitions");
+	}
+
+	@Test
+	void reportsAndCallsOfHundredsOfInstancesAreAccepted() throws IOException {
+		try (TestCluster cluster = TestCluster.of(1).start()) {
+			for (int i = 0; i <= ConnectionLimit.MIN; i++) {
+				assertThat(openRaw(cluster.members().get(0), Greeting.REPORTS, "client")).isTrue();
+				assertThat(openRaw(cluster.members().get(0), Greeting.CALLS, "spare")).isTrue();
+			}
+		}
+	}
+
+	@Test
+	void clientBeyondTheLimitIsRefusedAtBothEndsUntilThereIsRoom() throws IOException {
+		int limit = ConnectionLimit.of(Runtime.getRuntime().maxMemory(), false, Path.of("/"));
+		String problem = "limit of " + limit + " connections for sessions";
 		try (TestCluster cluster = TestCluster.of(1).start();
+				LogWatch log = new LogWatch();
 				Atomix client = AtomixClient.builder().clusterName("test").members(cluster.members()).build()) {
 			Member member = cluster.members().get(0);
-			while (openRawSession(member)) {
-				assertThat(this.sockets).hasSizeLessThanOrEqualTo(2 * SessionConnectionLimit.MAX);
+			cluster.awaitLeader();
+			for (int i = 0; i < limit; i++) {
+				assertThat(openRaw(member, Greeting.SESSION, "client")).as("connection %d", i).isTrue();
 			}
-			assertThat(this.sockets)
-				.hasSizeGreaterThan(SessionConnectionLimit.of(Runtime.getRuntime().maxMemory(), Path.of("/")));
+			assertThat(connect(member, null, Greeting.SESSION).end()).isInstanceOf(PeerProblemException.class)
+				.hasMessageContainingAll(member.address(), problem, "fewer instances");
+			assertThat(log.lines()).anyMatch((line) -> line.contains("'n1' refused") && line.contains(problem));
+			assertThat(openRaw(member, Greeting.SESSION, "n1")).as("a voter").isTrue();
 			assertThat(connect(member, null, Greeting.LOG).wasAccepted()).isTrue();
+			assertThat(connect(member, null, Greeting.CALLS).wasAccepted()).isTrue();
 			client.start();
-			assertThat(client.atomicLong("x").incrementAndGet()).isOne();
 			close();
-			Awaitility.await().until(() -> connect(member, null, Greeting.SESSION).wasAccepted());
+			assertThat(client.atomicLong("x").incrementAndGet()).isOne();
 		}
 	}
 

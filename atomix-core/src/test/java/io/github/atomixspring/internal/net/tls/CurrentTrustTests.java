@@ -16,26 +16,15 @@
 
 package io.github.atomixspring.internal.net.tls;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.testing.TestAuthority;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests which servers {@link CurrentTrust} accepts in a handshake.
@@ -51,10 +39,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 @Tag("full-length")
 class CurrentTrustTests {
 
-	/**
-	 * What a server without services answers once it is accepted.
-	 */
-	private static final String ACCEPTED = "UNIMPLEMENTED";
+	private static final String ACCEPTED = "accepted";
 
 	private static final String NAME = "members.shop";
 
@@ -99,24 +84,10 @@ class CurrentTrustTests {
 			.withMessageContaining("atomix.security.members");
 	}
 
-	private static String call(TlsConfig tls, TlsCredentials shown) throws Exception {
-		Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-			.sslContext(TestGrpc.server(TlsConfig.of(shown)))
-			.build()
-			.start();
-		ManagedChannel channel = TestGrpc
-			.apply(NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()), TestGrpc.client(tls))
-			.build();
-		try {
-			Throwable failure = catchThrowable(
-					() -> ClientCalls.blockingUnaryCall(channel, TestGrpc.unary(PeerMethod.TERM),
-							CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), new byte[0]));
-			return Objects.requireNonNullElse(PeerProblem.describe(failure, TlsMode.CONFIGURED),
-					Status.fromThrowable(failure).getCode().name());
-		}
-		finally {
-			channel.shutdownNow();
-			server.shutdownNow();
+	private static @Nullable String call(TlsConfig tls, TlsCredentials shown) throws Exception {
+		try (TlsServer server = new TlsServer(TlsConfig.of(shown))) {
+			Throwable failure = server.connect(TlsEngines.client(tls, server.member()));
+			return (failure != null) ? PeerProblem.describe(failure, TlsMode.CONFIGURED) : ACCEPTED;
 		}
 	}
 

@@ -28,11 +28,9 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.calls.CallFailedException;
-import io.github.atomixspring.internal.net.calls.FallbackCalls;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.ratis.Transports;
-import io.github.atomixspring.internal.ratis.grpc.GrpcCalls;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +38,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -77,11 +73,9 @@ class SecretIntegrationTests {
 		long answered = updateUnderLoad(Impostor.RETIRED, Impostor.RETIRED) + updateUnderLoad(Impostor.SECRET, null);
 		Member first = this.members.get(0);
 		assertThat(this.replicas.get(first).atomicLong("n").get()).isEqualTo(answered);
-		for (boolean grpc : List.of(false, true)) {
-			assertThat(PeerProblem.describe(call(first, Impostor.node(KeyRole.MEMBER, Impostor.RETIRED), grpc),
-					TlsMode.SECRET))
-				.contains("atomix.security.previous-secret");
-		}
+
+		assertThat(PeerProblem.describe(call(first, Impostor.node(KeyRole.MEMBER, Impostor.RETIRED)), TlsMode.SECRET))
+			.contains("atomix.security.previous-secret");
 	}
 
 	@Test
@@ -89,8 +83,7 @@ class SecretIntegrationTests {
 		String path = "/run/secrets/atomix-cluster-secret";
 		Member member = this.members.get(0);
 		start(member, Impostor.SECRET, path);
-		assertThat(call(member, Impostor.node(KeyRole.MEMBER, path), false)).isInstanceOfSatisfying(
-				CallFailedException.class,
+		assertThat(call(member, Impostor.node(KeyRole.MEMBER, path))).isInstanceOfSatisfying(CallFailedException.class,
 				(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.INVALID_ARGUMENT));
 	}
 
@@ -121,36 +114,34 @@ class SecretIntegrationTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void portGivesEachCallerOnlyTheRoleThatItProves(boolean grpc) throws Exception {
+	@Test
+	void portGivesEachCallerOnlyTheRoleThatItProves() throws Exception {
 		Member member = this.members.get(0);
 		start(member, Impostor.SECRET, null);
-		assertThat(call(member, Impostor.honest(), grpc)).isInstanceOfSatisfying(CallFailedException.class,
+		assertThat(call(member, Impostor.honest())).isInstanceOfSatisfying(CallFailedException.class,
 				(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.INVALID_ARGUMENT));
-		assertThat(call(member, Impostor.node(KeyRole.CLIENT, Impostor.SECRET), grpc)).isInstanceOfSatisfying(
+		assertThat(call(member, Impostor.node(KeyRole.CLIENT, Impostor.SECRET))).isInstanceOfSatisfying(
 				CallFailedException.class,
 				(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.PERMISSION_DENIED));
 		for (Impostor impostor : Impostor.values()) {
-			assertRefused(member, impostor.tls(), grpc);
+			assertRefused(member, impostor.tls());
 		}
-		assertRefused(member, null, grpc);
+		assertRefused(member, null);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void callerRefusesAMemberWithNoSecretOrAnotherOne(boolean grpc) {
+	@Test
+	void callerRefusesAMemberWithNoSecretOrAnotherOne() {
 		start(this.members.get(0), null, null);
 		start(this.members.get(1), Impostor.RETIRED, null);
 		for (Member member : this.replicas.keySet()) {
-			assertRefused(member, Impostor.node(KeyRole.MEMBER, Impostor.SECRET), grpc);
+			assertRefused(member, Impostor.node(KeyRole.MEMBER, Impostor.SECRET));
 		}
 	}
 
 	// The reset of a refused connection can overtake the alert that gives the reason.
-	private static void assertRefused(Member member, @Nullable TlsConfig tls, boolean grpc) {
+	private static void assertRefused(Member member, @Nullable TlsConfig tls) {
 		await().atMost(TIMEOUT).until(() -> {
-			Throwable failure = call(member, tls, grpc);
+			Throwable failure = call(member, tls);
 			assertThat(failure).isNotInstanceOf(CallFailedException.class);
 			return String.valueOf(PeerProblem.describe(failure, TlsMode.of(tls)));
 		}, (problem) -> problem.contains("atomix.security.secret"));
@@ -159,24 +150,10 @@ class SecretIntegrationTests {
 	/**
 	 * Sends a malformed request that only members may send, and returns why it fails.
 	 */
-	private static Throwable call(Member member, @Nullable TlsConfig tls, boolean grpc) {
+	private static Throwable call(Member member, @Nullable TlsConfig tls) {
 		byte[] request = { (byte) 0xff };
-		if (!grpc) {
-			try (NodeClient client = Transports.calls("caller", tls, Scheduler.system("test"))) {
-				return catchThrowable(client.elect(member.address(), PeerMethod.TERM, request, TIMEOUT)::join)
-					.getCause();
-			}
-		}
-		GrpcCalls calls = new GrpcCalls("caller", tls);
-		FallbackCalls.Channel channel = calls.open(member);
-		try {
-			CompletableFuture<byte[]> answer = new CompletableFuture<>();
-			channel.call(PeerMethod.TERM, request, TIMEOUT.toNanos(), answer);
-			return catchThrowable(answer::join).getCause();
-		}
-		finally {
-			channel.close();
-			calls.close();
+		try (NodeClient client = Transports.calls("caller", tls, Scheduler.system("test"))) {
+			return catchThrowable(client.elect(member.address(), PeerMethod.TERM, request, TIMEOUT)::join).getCause();
 		}
 	}
 

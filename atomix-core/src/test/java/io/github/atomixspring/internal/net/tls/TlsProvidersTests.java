@@ -30,16 +30,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.testing.BouncyCastle;
 import io.github.atomixspring.testing.TestAuthority;
-import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,8 +52,7 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests handshakes on both transports, with the JDK's and Bouncy Castle's providers of
- * TLS.
+ * Tests handshakes with the JDK's and Bouncy Castle's providers of TLS.
  */
 @Tag("slow")
 @ParameterizedClass
@@ -70,15 +66,12 @@ class TlsProvidersTests {
 	private static final List<KeyPair> OTHER_KEYS = List.of(keys("RSA", 2048), keys("EC", 384));
 
 	@Parameter(0)
-	private boolean grpc;
-
-	@Parameter(1)
 	private String protocol;
 
-	@Parameter(2)
+	@Parameter(1)
 	private Provider clientProvider;
 
-	@Parameter(3)
+	@Parameter(2)
 	private Provider serverProvider;
 
 	private End client;
@@ -87,13 +80,12 @@ class TlsProvidersTests {
 
 	static List<Arguments> connections() {
 		List<Arguments> connections = new ArrayList<>();
-		for (boolean grpc : List.of(false, true)) {
-			for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
-				connections.add(Arguments.of(grpc, protocol, Provider.JDK, Provider.JDK));
-				connections.add(Arguments.of(grpc, protocol, Provider.BOUNCY_CASTLE, Provider.BOUNCY_CASTLE));
-				connections.add(Arguments.of(grpc, protocol, Provider.BOUNCY_CASTLE, Provider.JDK));
-				connections.add(Arguments.of(grpc, protocol, Provider.JDK, Provider.BOUNCY_CASTLE));
-			}
+
+		for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
+			connections.add(Arguments.of(protocol, Provider.JDK, Provider.JDK));
+			connections.add(Arguments.of(protocol, Provider.BOUNCY_CASTLE, Provider.BOUNCY_CASTLE));
+			connections.add(Arguments.of(protocol, Provider.BOUNCY_CASTLE, Provider.JDK));
+			connections.add(Arguments.of(protocol, Provider.JDK, Provider.BOUNCY_CASTLE));
 		}
 		return connections;
 	}
@@ -240,8 +232,7 @@ class TlsProvidersTests {
 			assertThat(end.failure).isNull();
 			assertThat(end.engine.getSession().getProtocol()).isEqualTo(this.protocol);
 			assertThat(end.engine.getSession().getPeerCertificates()).isNotEmpty();
-			assertThat(end.engine.getApplicationProtocol())
-				.isIn((this.grpc) ? new String[] { "h2" } : new String[] { "", null });
+			assertThat(end.engine.getApplicationProtocol()).isNullOrEmpty();
 		}
 	}
 
@@ -253,7 +244,7 @@ class TlsProvidersTests {
 	private void connect(Supplier<TlsConfig> clientTls, Supplier<TlsConfig> serverTls) {
 		this.client = new End(this.clientProvider,
 				() -> clientEngine(clientTls.get().withProtocols(List.of(this.protocol))));
-		this.server = new End(this.serverProvider, () -> serverEngine(serverTls.get()));
+		this.server = new End(this.serverProvider, () -> TlsEngines.server(serverTls.get()));
 		// A handshake has at most five flights, and an alert may follow.
 		for (int round = 0; round < 4; round++) {
 			this.client.answer(this.server.sent);
@@ -261,21 +252,8 @@ class TlsProvidersTests {
 		}
 	}
 
-	private SSLEngine clientEngine(TlsConfig tls) {
-		if (!this.grpc) {
-			return Objects.requireNonNull(TlsEngines.client(tls, SERVER)).get();
-		}
-		SSLEngine engine = Objects.requireNonNull(TestGrpc.client(tls))
-			.newEngine(ByteBufAllocator.DEFAULT, SERVER.host(), SERVER.port());
-		// This is what gRPC does with it.
-		SSLParameters parameters = engine.getSSLParameters();
-		parameters.setEndpointIdentificationAlgorithm("HTTPS");
-		engine.setSSLParameters(parameters);
-		return engine;
-	}
-
-	private SSLEngine serverEngine(TlsConfig tls) {
-		return (this.grpc) ? TestGrpc.server(tls).newEngine(ByteBufAllocator.DEFAULT) : TlsEngines.server(tls);
+	private static SSLEngine clientEngine(TlsConfig tls) {
+		return Objects.requireNonNull(TlsEngines.client(tls, SERVER)).get();
 	}
 
 	/**

@@ -23,9 +23,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,7 +36,6 @@ import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.net.calls.TermClient;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.testing.Firewall;
-import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.Relay;
 import io.github.atomixspring.testing.TestCluster;
@@ -50,10 +47,11 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -62,11 +60,10 @@ import static org.mockito.Mockito.mock;
  * Tests of a leader whose followers are reached through relays.
  */
 @Tag("full-length")
+@EnabledOnOs(OS.LINUX)
 class AppenderIntegrationTests {
 
 	private static final String INSTALL = "RaftServerImpl.installSnapshot";
-
-	private final Map<String, Integer> ports = new HashMap<>();
 
 	private final Map<String, Relay> relays = new HashMap<>();
 
@@ -85,33 +82,25 @@ class AppenderIntegrationTests {
 	private String follower;
 
 	private ServerConfig behindRelay(ServerConfig config) {
-		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
 		return TestConfig.from(config)
+			.withBindHost(Relay.HIDDEN_HOST, false)
 			.withTimeouts(Duration.ofMinutes(5), Duration.ofSeconds(2))
 			.withSnapshotThreshold(10)
-			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port), "raft.server.log.purge.gap",
-					"1", "raft.server.log.purge.preservation.log.num", "0", "raft.server.log.segment.size.max", "64KB",
-					"raft.server.log.appender.snapshot.chunk.size.max", "16KB"))
+			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
+					"0", "raft.server.log.segment.size.max", "64KB", "raft.server.log.appender.snapshot.chunk.size.max",
+					"16KB"))
 			.build();
 	}
 
-	private void start(boolean wire) {
-		this.cluster.ids().forEach((id) -> start(id, wire));
+	@BeforeEach
+	void start() {
+		this.cluster.start();
+		this.cluster.members().forEach((member) -> this.relays.put(member.id(), new Relay(member)));
 		this.client.start();
 		this.cluster.awaitLeader();
 		this.client.atomicLong("counter").get();
 		this.leader = this.cluster.awaitLeader();
 		this.follower = this.cluster.ids().stream().filter((id) -> !id.equals(this.leader)).findFirst().orElseThrow();
-	}
-
-	// A member checks that the port of its address is free.
-	private void start(String id, boolean wire) {
-		Optional.ofNullable(this.relays.get(id)).ifPresent(Relay::close);
-		this.cluster.start(id);
-		Relay relay = new Relay(this.cluster.config(id).self().port(), this.ports.get(id));
-		relay.passOnlyHttp(!wire);
-		relay.breakConnections();
-		this.relays.put(id, relay);
 	}
 
 	@AfterEach
@@ -123,18 +112,16 @@ class AppenderIntegrationTests {
 		this.relays.values().forEach(Relay::close);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
+	@Test
 	@Tag("slow")
-	void membersAgreeAfterElectionsAmongLateAndRepeatedMessages(boolean wire) {
-		start(wire);
+	void membersAgreeAfterElectionsAmongLateAndRepeatedMessages() {
 		DistributedLong counter = this.client.atomicLong("counter");
 		this.firewall.shuffle(1, Duration.ofMillis(30));
 		for (int round = 1; round <= 3; round++) {
 			List<CompletableFuture<Long>> writes = Stream.generate(counter.async()::incrementAndGet).limit(10).toList();
 			String killed = this.cluster.awaitLeader();
 			this.cluster.member(killed).terminate();
-			start(killed, wire);
+			this.cluster.start(killed);
 			writes.forEach(CompletableFuture::join);
 			assertThat(counter.get()).isEqualTo(10 * round);
 		}
@@ -144,34 +131,21 @@ class AppenderIntegrationTests {
 	}
 
 	@Test
-	void entryThatTheWireHasCarriedIsOnlyRepeatedOverTheWire() {
-		start(true);
+	void entryWhoseAcknowledgmentWasLostIsAcknowledgedOverTheNextChannel() {
 		Firewall.Hold acknowledgment = this.firewall.hold((message) -> isAppend(message) && message.reply());
 		this.client.atomicLong("counter").incrementAndGet();
 		acknowledgment.await();
 		this.client.close();
 		long last = division(this.leader).getRaftLog().getNextIndex() - 1;
 		await().until(() -> division(this.follower).getRaftLog().getNextIndex() > last);
-		Firewall.Hold entries = this.firewall.hold((message) -> isAppend(message) && !message.reply());
-		reconnect(false);
-		// Repeated entries would leave between the first two heartbeats.
-		AtomicInteger heartbeats = new AtomicInteger();
-		this.firewall
-			.hold((message) -> message.type() == Message.Type.HEARTBEAT && message.to().equals(this.follower)
-					&& !message.reply() && heartbeats.incrementAndGet() > 2)
-			.await();
-		// Each entry that was added since may have had a request of its own.
-		assertThat(entries.size())
-			.isLessThanOrEqualTo((int) (division(this.leader).getRaftLog().getNextIndex() - 1 - last));
+		this.relays.get(this.follower).breakConnections();
 		this.firewall.heal();
-		reconnect(true);
 		await().until(() -> LongStream.of(division(this.leader).getInfo().getFollowerMatchIndices())
 			.allMatch((match) -> match >= last));
 	}
 
 	@Test
 	void transferThatKeepsFailingIsAProblemUntilItSucceeds() {
-		start(true);
 		DistributedMap<String, String> map = this.client.map("map", String.class, String.class);
 		this.cluster.stop(this.follower);
 		RaftServer.Division leading = division(this.leader);
@@ -187,7 +161,7 @@ class AppenderIntegrationTests {
 		});
 		Replication replication = Replication.of(leading);
 		try (LogWatch log = new LogWatch()) {
-			start(this.follower, true);
+			this.cluster.start(this.follower);
 			await().until(() -> replication.problem(leading) != null);
 			String text = "cannot send its snapshot to member '" + this.follower + "'";
 			assertThat(this.cluster.status(this.leader).problem()).contains(text);
@@ -201,7 +175,6 @@ class AppenderIntegrationTests {
 
 	@Test
 	void neitherReadsNorSteppingDownWaitForTheThreadsOfAChannel() {
-		start(true);
 		RaftServer.Division leading = division(this.leader);
 		RaftPeer peer = division(this.follower).getPeer();
 		TermClient terms = Replication.of(leading).terms(mock(TermClient.class));
@@ -229,11 +202,6 @@ class AppenderIntegrationTests {
 				throw new UncheckedIOException(ex);
 			}
 		}).filter((file) -> file.startsWith(directory) && file.matches(".*/snapshot\\.\\d+_\\d+")).count();
-	}
-
-	private void reconnect(boolean wire) {
-		this.relays.get(this.follower).passOnlyHttp(!wire);
-		this.relays.get(this.follower).breakConnections();
 	}
 
 	private boolean isAppend(Message message) {

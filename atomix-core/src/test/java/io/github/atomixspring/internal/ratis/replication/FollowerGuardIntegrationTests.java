@@ -35,10 +35,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.TestCluster;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -70,9 +68,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -128,19 +123,17 @@ class FollowerGuardIntegrationTests {
 		this.cluster.close();
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void entryThatIsAppendedAfterAVoteIsNotAcknowledged(Transport transport) throws IOException {
-		LateAppend late = new LateAppend(transport, null);
+	@Test
+	void entryThatIsAppendedAfterAVoteIsNotAcknowledged() throws IOException {
+		LateAppend late = new LateAppend(null);
 		assertThat(late.finish().getResult()).isEqualTo(AppendResult.NOT_LEADER);
 		assertThat(late.finish().getTerm()).isEqualTo(late.leader.term + 1);
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "WIRE, GRPC", "GRPC, WIRE", "GRPC, GRPC" })
-	void lateEntryDoesNotOverwriteThatOfTheNextLeader(Transport former, Transport latter) throws IOException {
-		LateAppend late = new LateAppend(former, null);
-		Leader next = new Leader(latter, late.leader.term + 1);
+	@Test
+	void lateEntryDoesNotOverwriteThatOfTheNextLeader() throws IOException {
+		LateAppend late = new LateAppend(null);
+		Leader next = new Leader(late.leader.term + 1);
 		CompletableFuture<AppendEntriesReplyProto> reply = next
 			.send(next.after(late.previous).addEntries(next.entry(late.previous)));
 		assertNoReply(reply);
@@ -152,7 +145,7 @@ class FollowerGuardIntegrationTests {
 	// Ratis would keep the context forever if a snapshot replaced the entry.
 	@Test
 	void entryThatIsNotAppliedLeavesNoTransactionContext() throws ReflectiveOperationException {
-		TermIndex appended = new Leader(Transport.WIRE).append();
+		TermIndex appended = new Leader().append();
 		Method method = this.follower.getClass().getDeclaredMethod("getTransactionContextMapForTesting");
 		method.setAccessible(true);
 		Map<?, ?> contexts = (Map<?, ?>) method.invoke(this.follower);
@@ -162,11 +155,11 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void nextLeaderDoesNotCommitWhatALateEntryReplaces() throws IOException {
-		Leader first = new Leader(Transport.WIRE);
+		Leader first = new Leader();
 		TermIndex previous = last();
 		TermIndex replaced = first.append();
-		LateAppend late = new LateAppend(Transport.WIRE, previous);
-		Leader next = new Leader(Transport.WIRE, late.leader.term + 1);
+		LateAppend late = new LateAppend(previous);
+		Leader next = new Leader(late.leader.term + 1);
 		next.send(next.after(replaced).setLeaderCommit(replaced.getIndex())).join();
 		assertThat(this.log.getLastCommittedIndex()).isLessThan(replaced.getIndex());
 		late.finish();
@@ -174,7 +167,7 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void memberDoesNotAskForVotesBeforeALateEntryIsAppended() throws IOException {
-		LateAppend late = new LateAppend(Transport.WIRE, null);
+		LateAppend late = new LateAppend(null);
 		assertThatIOException().isThrownBy(this::askForVote).withMessageContaining("still writes entries");
 		late.finish();
 		assertThatNoException()
@@ -183,7 +176,7 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void memberDoesNotAskForVotesBeforeItsLogIsWritten() {
-		Leader leader = new Leader(Transport.WIRE);
+		Leader leader = new Leader();
 		Runnable resume = stopDisk(leader);
 		TermIndex previous = last();
 		CompletableFuture<AppendEntriesReplyProto> reply = leader
@@ -195,16 +188,15 @@ class FollowerGuardIntegrationTests {
 		reply.join();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "WIRE, GRPC", "GRPC, WIRE", "GRPC, GRPC" })
-	void repeatedEntryIsAcknowledgedWhenItIsOnDisk(Transport first, Transport second) {
-		Leader leader = new Leader(first);
+	@Test
+	void repeatedEntryIsAcknowledgedWhenItIsOnDisk() {
+		Leader leader = new Leader();
 		Runnable resume = stopDisk(leader);
 		TermIndex previous = last();
 		AppendEntriesRequestProto.Builder request = leader.after(previous).addEntries(leader.entry(previous));
 		leader.send(request);
 		Awaitility.await().until(() -> !last().equals(previous));
-		CompletableFuture<AppendEntriesReplyProto> repeated = new Leader(second, leader.term).send(request);
+		CompletableFuture<AppendEntriesReplyProto> repeated = new Leader(leader.term).send(request);
 		assertNoReply(repeated);
 		resume.run();
 		assertThat(repeated.join().getResult()).isEqualTo(AppendResult.SUCCESS);
@@ -214,7 +206,7 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void heartbeatReportsNoCommitOfAnEntryThatIsNotOnDisk() {
-		Leader leader = new Leader(Transport.WIRE);
+		Leader leader = new Leader();
 		Runnable resume = stopDisk(leader);
 		TermIndex written = last();
 		CompletableFuture<AppendEntriesReplyProto> pending = leader
@@ -228,7 +220,7 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void repeatedEntryDoesNotUndoALaterConfiguration() {
-		Leader leader = new Leader(Transport.WIRE);
+		Leader leader = new Leader();
 		TermIndex previous = last();
 		TermIndex repeated = leader.append();
 		leader.send(leader.after(repeated).addEntries(configuration(leader.term, repeated.getIndex() + 1))).join();
@@ -236,11 +228,10 @@ class FollowerGuardIntegrationTests {
 		assertThat(this.follower.getRaftConf().getLogEntryIndex()).isEqualTo(repeated.getIndex() + 1);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void snapshotOfAFormerLeaderDoesNotChangeTheConfiguration(Transport transport) {
-		Leader former = new Leader(transport);
-		Leader leader = new Leader(transport);
+	@Test
+	void snapshotOfAFormerLeaderDoesNotChangeTheConfiguration() {
+		Leader former = new Leader();
+		Leader leader = new Leader();
 		long index = last().getIndex() + 1;
 		leader.send(leader.after(last()).addEntries(configuration(leader.term, index))).join();
 		assertThat(former.install(TermIndex.valueOf(former.term, index + 100), 0))
@@ -248,10 +239,9 @@ class FollowerGuardIntegrationTests {
 		assertThat(this.follower.getRaftConf().getLogEntryIndex()).isEqualTo(index);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void snapshotFromTheMiddleOfTheLogIsNotInstalled(Transport transport) {
-		Leader leader = new Leader(transport);
+	@Test
+	void snapshotFromTheMiddleOfTheLogIsNotInstalled() {
+		Leader leader = new Leader();
 		TermIndex snapshot = leader.append();
 		TermIndex last = leader.append();
 		assertThat(leader.install(snapshot, 0)).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
@@ -260,32 +250,31 @@ class FollowerGuardIntegrationTests {
 
 	@Test
 	void entriesThatContradictASnapshotAreTruncated() {
-		Leader former = new Leader(Transport.WIRE);
+		Leader former = new Leader();
 		TermIndex kept = former.append();
 		former.append();
 		former.append();
-		Leader leader = new Leader(Transport.WIRE);
+		Leader leader = new Leader();
 		assertThat(leader.install(TermIndex.valueOf(leader.term, kept.getIndex() + 1), 0))
 			.isEqualTo(InstallSnapshotResult.SUCCESS);
 		assertThat(last()).isEqualTo(kept);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void brokenTransfersDoNotPileUp(Transport transport) {
+	@Test
+	void brokenTransfersDoNotPileUp() {
 		File received = this.follower.getRaftStorage().getStorageDir().getTmpDir();
-		Leader leader = new Leader(transport);
+		Leader leader = new Leader();
 		for (int attempt = 0; attempt < 3; attempt++) {
 			leader.install(TermIndex.valueOf(leader.term, last().getIndex() + 100), attempt);
 		}
 		assertThat(received.list()).hasSize(1);
-		new Leader(transport).append();
+		new Leader().append();
 		assertThat(received.list()).isNullOrEmpty();
 	}
 
 	@Test
 	void entriesThatAreNotAppliedAreOnlyInTheCacheOfTheLog() {
-		TermIndex entry = new Leader(Transport.WIRE).append();
+		TermIndex entry = new Leader().append();
 		assertThat(this.follower).extracting("transactionManager.contexts", InstanceOfAssertFactories.MAP)
 			.doesNotContainKey(entry);
 	}
@@ -369,12 +358,6 @@ class FollowerGuardIntegrationTests {
 		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> reply.get(300, TimeUnit.MILLISECONDS));
 	}
 
-	enum Transport {
-
-		WIRE, GRPC
-
-	}
-
 	/**
 	 * An entry that the follower has accepted as a candidate, and does not append before
 	 * its election has ended. Meanwhile, it has voted in the next term.
@@ -391,10 +374,10 @@ class FollowerGuardIntegrationTests {
 
 		private final CompletableFuture<AppendEntriesReplyProto> reply;
 
-		LateAppend(Transport transport, @Nullable TermIndex previous) throws IOException {
+		LateAppend(@Nullable TermIndex previous) throws IOException {
 			RaftServer.Division division = FollowerGuardIntegrationTests.this.follower;
 			RaftRpcRequestProto.Builder fromVoter = header(FollowerGuardIntegrationTests.this.voter, division.getId());
-			this.leader = new Leader(transport);
+			this.leader = new Leader();
 			TermIndex own = this.leader.append();
 			this.previous = (previous != null) ? previous : own;
 			this.election = FollowerGuardIntegrationTests.this.cluster.firewall()
@@ -440,21 +423,19 @@ class FollowerGuardIntegrationTests {
 
 		private long term;
 
-		Leader(Transport transport) {
-			this(transport, FollowerGuardIntegrationTests.this.follower.getInfo().getCurrentTerm() + 1);
+		Leader() {
+			this(FollowerGuardIntegrationTests.this.follower.getInfo().getCurrentTerm() + 1);
 			send(after(last())).join();
 		}
 
-		Leader(Transport transport, long term) {
+		Leader(long term) {
 			RaftServer.Division division = FollowerGuardIntegrationTests.this.follower;
-			Replication replication = Transports.replication(
+			Replication replication = new Replication(
 					TestConfig.of("test", "leader", List.of(new Member("leader", "127.0.0.1", 1)), Path.of("unused"))
 						.build(),
-					(id, logged) -> logged, new RaftProperties());
+					(id, logged) -> logged);
 			this.term = term;
-			this.channel = (transport == Transport.WIRE)
-					? replication.openWire(division.getGroup().getGroupId(), division.getPeer(), this)
-					: replication.openFallback(division.getPeer(), this);
+			this.channel = replication.openWire(division.getGroup().getGroupId(), division.getPeer(), this);
 			FollowerGuardIntegrationTests.this.cleanUp.add(this.channel::close);
 		}
 

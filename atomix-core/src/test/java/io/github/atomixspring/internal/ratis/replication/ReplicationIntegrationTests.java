@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.ratis.replication;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -34,7 +35,6 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.Relay;
 import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.value.DistributedLong;
@@ -45,6 +45,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,17 +54,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests of a leader with one follower that is reached through a relay.
  */
 @Tag("slow")
+@EnabledOnOs(OS.LINUX)
 class ReplicationIntegrationTests {
 
 	private static final String APPEND = "RaftServerImpl.appendEntries";
 
 	private static final String INSTALL = "RaftServerImpl.installSnapshot";
 
-	private final Map<String, Integer> ports = new HashMap<>();
-
 	private final Map<String, Relay> relays = new HashMap<>();
 
-	private final Map<String, Boolean> cameOverTheWire = new ConcurrentHashMap<>();
+	private final Set<String> received = ConcurrentHashMap.newKeySet();
 
 	private final TestCluster cluster = TestCluster.builder(3).config(this::behindRelay).build();
 
@@ -73,12 +74,12 @@ class ReplicationIntegrationTests {
 		.build();
 
 	private ServerConfig behindRelay(ServerConfig config) {
-		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
 		return TestConfig.from(config)
+			.withBindHost(Relay.HIDDEN_HOST, false)
 			.withSnapshotThreshold(10)
-			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port), "raft.server.log.purge.gap",
-					"1", "raft.server.log.purge.preservation.log.num", "0", "raft.server.log.segment.size.max", "64KB",
-					"raft.server.log.appender.snapshot.chunk.size.max", "16KB"))
+			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
+					"0", "raft.server.log.segment.size.max", "64KB", "raft.server.log.appender.snapshot.chunk.size.max",
+					"16KB"))
 			.build();
 	}
 
@@ -86,13 +87,11 @@ class ReplicationIntegrationTests {
 	void start() {
 		Stream.of(APPEND, INSTALL)
 			.forEach((point) -> CodeInjectionForTesting.put(point, (receiver, sender, arguments) -> {
-				this.cameOverTheWire.put(point + PeerInfo.nodeOf(receiver.toString()),
-						Thread.currentThread().getName().startsWith("atomix-wire-"));
+				this.received.add(point + PeerInfo.nodeOf(receiver.toString()));
 				return false;
 			}));
 		this.cluster.start();
-		this.cluster.members()
-			.forEach((member) -> this.relays.put(member.id(), new Relay(member.port(), this.ports.get(member.id()))));
+		this.cluster.members().forEach((member) -> this.relays.put(member.id(), new Relay(member)));
 		this.client.start();
 	}
 
@@ -105,15 +104,15 @@ class ReplicationIntegrationTests {
 	}
 
 	@Test
-	void followerGetsEntriesAndSnapshotsOverWhicheverTransportReachesIt() {
+	void followerGetsEntriesAndSnapshotsOverEachNewChannel() {
 		DistributedMap<String, String> map = this.client.map("map", String.class, String.class);
 		this.cluster.awaitLeader();
 		map.put("first", "");
 		String leader = this.cluster.awaitLeader();
 		String follower = this.cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
-		for (boolean wire : new boolean[] { false, true }) {
+		for (int round = 0; round < 2; round++) {
 			this.cluster.isolate(follower);
-			this.relays.get(follower).passOnlyHttp(!wire);
+			this.received.clear();
 			this.relays.get(follower).breakConnections();
 			for (int i = 0; i < 5 || !needsSnapshot(follower); i++) {
 				map.put("key" + i % 5, "x".repeat(20_000));
@@ -122,8 +121,7 @@ class ReplicationIntegrationTests {
 			awaitCatchUp(follower);
 			map.put("last", "");
 			awaitCatchUp(follower);
-			assertThat(this.cameOverTheWire).containsEntry(INSTALL + follower, wire)
-				.containsEntry(APPEND + follower, wire);
+			assertThat(this.received).contains(INSTALL + follower, APPEND + follower);
 		}
 	}
 

@@ -25,9 +25,7 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
-import io.github.atomixspring.internal.net.DeclinedException;
-import io.github.atomixspring.internal.ratis.Transports;
-import org.apache.ratis.conf.RaftProperties;
+import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
@@ -54,9 +52,10 @@ class ReplicationTests {
 			voter.setSoTimeout(60_000);
 			try (Socket prepared = voter.accept()) {
 				replication.openWire(group, peer, listener);
-				// Unlike a timeout of a second connection, this answer declines the wire.
+				// This answer fails in another way than a second connection, which would
+				// time out.
 				prepared.getOutputStream().write(new byte[64]);
-				then(listener).should(timeout(60_000)).failed(any(DeclinedException.class));
+				then(listener).should(timeout(60_000)).failed(any(PeerProblemException.class));
 			}
 		}
 		finally {
@@ -66,8 +65,8 @@ class ReplicationTests {
 
 	private static Replication replication() {
 		Member self = new Member("n1", "127.0.0.1", 1);
-		return Transports.replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(),
-				(id, logged) -> logged, new RaftProperties());
+		return new Replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(),
+				(id, logged) -> logged);
 	}
 
 	@Test

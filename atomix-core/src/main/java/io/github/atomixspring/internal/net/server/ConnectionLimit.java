@@ -27,20 +27,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many connections of sessions get a thread of their own at one port. Further ones
- * use the fallback transport, which is cheaper to keep but much more costly to open.
+ * How many connections a port accepts for sessions. It accepts as many for the calls of
+ * other instances, and for the reports of clients, since each spare and each client may
+ * need one of those too.
  */
-final class SessionConnectionLimit {
+final class ConnectionLimit {
 
 	/**
-	 * The connections of sessions that always get a thread of their own, counted for the
-	 * whole port. More get one if the heap and the limits of the process allow it.
+	 * The connections for sessions that a port always accepts. It accepts more if the
+	 * limits of the process allow it. Calls and reports each have the same limits as
+	 * sessions.
 	 */
 	static final int MIN = 256;
 
 	/**
-	 * The most connections of sessions that get a thread of their own. Further ones share
-	 * the threads that serve HTTP/2.
+	 * The connections for sessions that any heap is taken to have room for.
+	 */
+	static final int ANY_HEAP = 1024;
+
+	/**
+	 * The same with TLS, whose buffers are larger.
+	 */
+	static final int ANY_HEAP_WITH_TLS = 512;
+
+	/**
+	 * The most connections for sessions, however large the heap is.
 	 */
 	static final int MAX = 4096;
 
@@ -48,9 +59,9 @@ final class SessionConnectionLimit {
 
 	private static final int FILES_PER_CONNECTION = 3;
 
-	private static final Logger logger = LoggerFactory.getLogger(SessionConnectionLimit.class);
+	private static final Logger logger = LoggerFactory.getLogger(ConnectionLimit.class);
 
-	private SessionConnectionLimit() {
+	private ConnectionLimit() {
 	}
 
 	/**
@@ -58,10 +69,11 @@ final class SessionConnectionLimit {
 	 * descriptors that Linux allows it.
 	 * @param root the root of the file system
 	 */
-	static int of(long heap, Path root) {
+	static int of(long heap, boolean tls, Path root) {
+		long fitting = Math.max(heap / HEAP_PER_CONNECTION, (tls) ? ANY_HEAP_WITH_TLS : ANY_HEAP);
 		Path limits = root.resolve("proc/self/limits");
 		long allowed = LongStream
-			.of(MAX, heap / HEAP_PER_CONNECTION, read(limits, "Max open files") / FILES_PER_CONNECTION / 2,
+			.of(MAX, fitting, read(limits, "Max open files") / FILES_PER_CONNECTION / 2,
 					read(limits, "Max processes") / 2, read(root.resolve("sys/fs/cgroup/pids.max"), "") / 2,
 					read(root.resolve("sys/fs/cgroup/pids/pids.max"), "") / 2)
 			.min()

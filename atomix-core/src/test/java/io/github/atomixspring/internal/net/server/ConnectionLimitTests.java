@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,17 +29,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SessionConnectionLimit}.
+ * Tests for {@link ConnectionLimit}.
  */
-class SessionConnectionLimitTests {
+class ConnectionLimitTests {
 
 	@TempDir
 	Path root;
 
 	@ParameterizedTest
-	@CsvSource({ "64, 256", "400, 1024", "8000, 4096" })
-	void followsTheHeap(long megabytes, int limit) {
-		assertThat(SessionConnectionLimit.of(megabytes << 20, this.root)).isEqualTo(limit);
+	@CsvSource({ "64, false, 1024", "64, true, 512", "256, true, 655", "512, false, 1310", "512, true, 1310",
+			"8000, true, 4096" })
+	void followsTheHeap(long megabytes, boolean tls, int limit) {
+		assertThat(ConnectionLimit.of(megabytes << 20, tls, this.root)).isEqualTo(limit);
+	}
+
+	@Test
+	void whatTheManualAsksForServesAThousandClients() throws IOException {
+		Path limits = Files.createDirectories(this.root.resolve("proc/self")).resolve("limits");
+		Files.write(limits, List.of("Max open files   8192   8192   files", "Max processes   2048   2048   processes"));
+		assertThat(ConnectionLimit.of(512 << 20, true, this.root)).isGreaterThan(1000);
 	}
 
 	@ParameterizedTest
@@ -52,7 +61,7 @@ class SessionConnectionLimitTests {
 		Path file = this.root.resolve(name);
 		Files.createDirectories(file.getParent());
 		Files.write(file, List.of(line));
-		assertThat(SessionConnectionLimit.of(Long.MAX_VALUE, this.root)).isEqualTo(limit);
+		assertThat(ConnectionLimit.of(Long.MAX_VALUE, false, this.root)).isEqualTo(limit);
 	}
 
 }
