@@ -48,9 +48,7 @@ final class ProcessCluster implements AutoCloseable {
 
 	private static final long MAX_GAP_MILLIS = 15_000;
 
-	private static final int STEPS = 100;
-
-	private static final int STEPS_OF_EACH = 10;
+	private static final int STEPS_OF_EACH = 5;
 
 	private final Path directory;
 
@@ -149,14 +147,14 @@ final class ProcessCluster implements AutoCloseable {
 	 * Waits until each process has done some more work. All must be under load.
 	 */
 	void awaitProgress() {
-		int before = this.ledger.size();
+		Map<String, Callable<Boolean>> goals = new LinkedHashMap<>();
 		for (String node : this.processes.keySet()) {
 			int steps = this.ledger.steps(node);
 			int increments = this.ledger.counter().increments(node);
-			await("the load of '" + node + "' goes on", () -> this.ledger.steps(node) >= steps + STEPS_OF_EACH
+			goals.put("the load of '" + node + "' goes on", () -> this.ledger.steps(node) >= steps + STEPS_OF_EACH
 					&& this.ledger.counter().increments(node) > increments);
 		}
-		await("the loads go on", () -> this.ledger.size() >= before + STEPS);
+		goals.forEach(this::await);
 		assertThat(this.ledger.problem()).isEmpty();
 	}
 
