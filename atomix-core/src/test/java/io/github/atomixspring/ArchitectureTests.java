@@ -103,7 +103,7 @@ class ArchitectureTests {
 			.layer("peers")
 			.definedBy(INTERNAL + ".peer", INTERNAL + ".net.calls")
 			.layer("parts")
-			.definedBy(INTERNAL + ".gateway", INTERNAL + ".legacy", INTERNAL + ".net.server", INTERNAL + ".storage")
+			.definedBy(INTERNAL + ".gateway", INTERNAL + ".net.server", INTERNAL + ".storage")
 			.layer("consensus")
 			.definedBy(INTERNAL + ".consensus", INTERNAL + ".ratis..")
 			.layer("nodes")
@@ -149,7 +149,7 @@ class ArchitectureTests {
 	@Test
 	void onlyMembersUseWhatTheyAreMadeOf() {
 		String[] parts = Stream
-			.of(".peer", ".net.calls", ".gateway", ".legacy", ".net.server", ".storage", ".consensus", ".ratis..")
+			.of(".peer", ".net.calls", ".gateway", ".net.server", ".storage", ".consensus", ".ratis..")
 			.map(INTERNAL::concat)
 			.toArray(String[]::new);
 		noClasses().that()

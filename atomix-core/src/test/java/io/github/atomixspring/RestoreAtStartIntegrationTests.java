@@ -34,6 +34,7 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
@@ -224,7 +225,7 @@ class RestoreAtStartIntegrationTests {
 	void holdOnTheFeatureLevelRefusesANewerBackup() throws IOException {
 		try (TestCluster cluster = TestCluster.builder(3)
 			.config((config) -> (config.self().id().equals("n2"))
-					? TestConfig.from(config).withMaxFeatureLevel(5).build() : config)
+					? TestConfig.from(config).withMaxFeatureLevel(FeatureLevel.FLOOR).build() : config)
 			.build()) {
 			Path file = put(cluster, "n2");
 			assertRefused(cluster, "n2", "atomix.cluster.max-feature-level");

@@ -26,9 +26,13 @@ import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,6 +56,23 @@ class ReleasedDataIntegrationTests {
 	void aMemberGoesOnWithItsDirectory(ReleasedData data) throws IOException {
 		Path node = data.unpack(this.directory);
 		assertAnswers(ReleasedNode.read(node, data.digests().size()), data.answers(false));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "log, false", "snapshot, false", "log, true" })
+	void theFirstCallOnTheOldestDataHasAllFeatures(String kind, boolean backup) throws IOException {
+		ReleasedData data = new ReleasedData(ReleasedData.ROOT.resolve("a19dabf").resolve(kind));
+		Path storage = data.unpack(this.directory);
+		if (backup) {
+			storage = Files.createDirectory(this.directory.resolve("empty"));
+			Files.move(this.directory.resolve(ReleasedNode.BACKUP), storage.resolve("atomix.restore"));
+		}
+		try (ReleasedNode node = new ReleasedNode(storage, data.digests().size())) {
+			assertThat(((SchedulerProvider) node.replica().session()).featureLevel()).isEqualTo(FeatureLevel.LATEST);
+			DistributedTaskQueue<String> tasks = node.replica().taskQueue("in-order", String.class);
+			tasks.inOrder("k").submit("x");
+			assertThat(tasks.statistics().pending()).isOne();
+		}
 	}
 
 	@ParameterizedTest

@@ -27,10 +27,10 @@ import io.github.atomixspring.internal.peer.MemberConfig;
  * member, so it asks for what belongs to a run whenever it needs that.
  *
  * @param lease returns the lease within which the engine may serve
- * @param founders prepares the members of a new cluster; called on the first leader, and
- * completes with the first feature level
+ * @param levelPreparation prepares the members when a leader finds a state below the
+ * floor, and completes with the feature level to raise it to
  */
 public record EngineContext(MemberConfig config, LogDurability durability, Supplier<ServingLease> lease,
-		Supplier<CompletableFuture<Integer>> founders) {
+		Supplier<CompletableFuture<Integer>> levelPreparation) {
 
 }

@@ -20,13 +20,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back what sessions submit until the log has the entries with which a cluster
- * begins, and the downtime that must not count against new tasks and times to live.
+ * Holds back what sessions submit until the log has, in this order, the entries that
+ * raise it to at least the {@linkplain FeatureLevel#FLOOR floor}, the downtime that must
+ * not count against new tasks and times to live, and the entry with which a cluster
+ * begins.
  */
 final class BootstrapGate {
 
@@ -36,30 +39,45 @@ final class BootstrapGate {
 
 	private final AtomicBoolean downtimeDue = new AtomicBoolean();
 
-	private volatile @Nullable LongFunction<LogEntry.Item> nextItem;
+	private volatile int level;
+
+	private volatile int targetLevel = FeatureLevel.FLOOR;
 
 	/**
-	 * Starts to prepare the members if the state needs a bootstrap entry.
-	 * @param onPrepared called when the first entry may be appended
+	 * What the log needs once it has the target level.
 	 */
-	BootstrapGate(GatewayInfo info, ReplicatedState state, Runnable onPrepared) {
+	private volatile @Nullable LongFunction<LogEntry.Item> afterRaises;
+
+	/**
+	 * Starts to prepare the members if the state is below the floor.
+	 */
+	BootstrapGate(GatewayInfo info, ReplicatedState state) {
 		this.info = info;
-		this.nextItem = info.bootstrapItem(state);
-		CompletableFuture<Void> members = (this.nextItem != null) ? info.prepareBootstrap()
+		this.level = state.level();
+		this.afterRaises = info.bootstrapItem(state);
+		CompletableFuture<Void> members = (this.level < FeatureLevel.FLOOR)
+				? info.prepareRaise().thenAccept((agreed) -> this.targetLevel = agreed)
 				: CompletableFuture.completedFuture(null);
 		CompletableFuture<LogEntry.Downtime> downtime = info.takeDowntime(state.level());
 		this.preparation = (downtime != null) ? CompletableFuture.allOf(members, downtime) : members;
 		if (downtime != null) {
 			// A failed append is repeated, although its entry may be in the log.
 			this.downtimeDue.set(true);
-			this.nextItem = (stamp) -> new LogEntry.Downtime(downtime.join().node(),
+			this.afterRaises = (stamp) -> new LogEntry.Downtime(downtime.join().node(),
 					(this.downtimeDue.getAndSet(false)) ? downtime.join().millis() : 0);
 		}
-		this.preparation.thenRun(onPrepared);
+	}
+
+	/**
+	 * Returns a future that completes when the first entry may be appended, and fails if
+	 * the level cannot be raised now.
+	 */
+	CompletableFuture<Void> preparation() {
+		return this.preparation;
 	}
 
 	boolean isPrepared() {
-		return this.preparation.isDone();
+		return this.preparation.isDone() && !this.preparation.isCompletedExceptionally();
 	}
 
 	/**
@@ -67,12 +85,14 @@ final class BootstrapGate {
 	 * @return makes the item from the stamp of its entry; null once the gate is open
 	 */
 	@Nullable LongFunction<LogEntry.Item> nextItem() {
-		return this.nextItem;
+		int next = this.level + 1;
+		return (next <= this.targetLevel) ? (stamp) -> new LogEntry.Raise(next) : this.afterRaises;
 	}
 
 	void applied(ReplicatedState state) {
-		if (this.nextItem != null && !this.downtimeDue.get()) {
-			this.nextItem = this.info.bootstrapItem(state);
+		this.level = state.level();
+		if (this.afterRaises != null && !this.downtimeDue.get()) {
+			this.afterRaises = this.info.bootstrapItem(state);
 		}
 	}
 

@@ -58,9 +58,8 @@ final class EntryBatcher {
 	private static final int MAX_ENTRIES_IN_FLIGHT = 2;
 
 	/**
-	 * How often the loop takes a step without being asked. That step finds stalled
-	 * entries and an expired lease, and makes up for one that could not be queued because
-	 * the heap was full.
+	 * How often the loop takes a step without being asked. That step finds an expired
+	 * lease, and makes up for one that could not be queued because the heap was full.
 	 */
 	private static final long CHECK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
@@ -317,7 +316,7 @@ final class EntryBatcher {
 		if (this.appending) {
 			return CHECK_INTERVAL;
 		}
-		if (current.isStalled() || !this.info.servingLease().isValid()) {
+		if (!this.info.servingLease().isValid()) {
 			return 0;
 		}
 		if (current.bootstrap().nextItem() != null) {

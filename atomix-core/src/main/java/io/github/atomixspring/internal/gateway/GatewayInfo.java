@@ -134,13 +134,12 @@ public interface GatewayInfo {
 	}
 
 	/**
-	 * Prepares the members for what {@link #bootstrapItem} returns.
-	 * @return completes when they are prepared as far as they can be, never with a
-	 * failure
+	 * Prepares the members for raising a state that is below the floor, because it is new
+	 * or an earlier release has stored it.
+	 * @return completes with the level to raise it to; fails if a member does not allow
+	 * the floor
 	 */
-	default CompletableFuture<Void> prepareBootstrap() {
-		return CompletableFuture.completedFuture(null);
-	}
+	CompletableFuture<Integer> prepareRaise();
 
 	/**
 	 * Returns the downtime that must be in the log before anything that sessions submit.

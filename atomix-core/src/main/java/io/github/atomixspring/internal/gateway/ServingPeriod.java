@@ -19,9 +19,7 @@ package io.github.atomixspring.internal.gateway;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +35,6 @@ final class ServingPeriod {
 	 */
 	private static final AtomicLong callIds = new AtomicLong();
 
-	private static final long INITIAL_STALL_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
-
-	/**
-	 * The stall timeout grows by this factor, because Ratis only checks whether a leader
-	 * still has its majority when no follower has acknowledged an entry for an election
-	 * timeout.
-	 */
-	private static final int STALL_TIMEOUT_FACTOR = 4;
-
 	private final RaftLogAccess log;
 
 	private final ReplicatedClock clock;
@@ -54,36 +43,25 @@ final class ServingPeriod {
 
 	private final ReadRounds reads;
 
-	private final LongSupplier nanoClock;
-
 	private final Map<Long, PendingEntry> pending = new ConcurrentHashMap<>();
 
 	/**
-	 * Guarded by the lock of the {@link EntryBatcher}, like the next three fields.
+	 * Guarded by the lock of the {@link EntryBatcher}, like the next field.
 	 */
 	private int entriesInFlight;
 
 	private int commandsOfLastEntry;
 
 	/**
-	 * When an append last started or finished.
-	 */
-	private long lastProgress;
-
-	private long stallTimeout = INITIAL_STALL_TIMEOUT;
-
-	/**
 	 * An index that is known to be applied. Written under the lock of the state.
 	 */
 	private volatile long appliedIndex;
 
-	ServingPeriod(RaftLogAccess log, ReplicatedClock clock, BootstrapGate bootstrap, ReadRounds reads,
-			LongSupplier nanoClock) {
+	ServingPeriod(RaftLogAccess log, ReplicatedClock clock, BootstrapGate bootstrap, ReadRounds reads) {
 		this.log = log;
 		this.clock = clock;
 		this.bootstrap = bootstrap;
 		this.reads = reads;
-		this.nanoClock = nanoClock;
 	}
 
 	RaftLogAccess log() {
@@ -147,29 +125,13 @@ final class ServingPeriod {
 		return (this.entriesInFlight > 0) ? this.commandsOfLastEntry : 0;
 	}
 
-	/**
-	 * Returns whether entries have been in flight for so long that another one has to
-	 * follow, even an empty one. When the connection to a follower of the first release
-	 * breaks, its acknowledgments are lost, and only that of a later entry shows that it
-	 * has them all.
-	 */
-	boolean isStalled() {
-		return this.entriesInFlight > 0 && this.nanoClock.getAsLong() - this.lastProgress >= this.stallTimeout;
-	}
-
 	void appendStarted(int commands) {
-		if (isStalled()) {
-			this.stallTimeout *= STALL_TIMEOUT_FACTOR;
-		}
 		this.entriesInFlight++;
 		this.commandsOfLastEntry = commands;
-		this.lastProgress = this.nanoClock.getAsLong();
 	}
 
 	void appendFinished() {
 		this.entriesInFlight--;
-		this.stallTimeout = INITIAL_STALL_TIMEOUT;
-		this.lastProgress = this.nanoClock.getAsLong();
 	}
 
 }

@@ -320,8 +320,7 @@ public final class Restores {
 			states.forEach(ReplicatedState::endSessions);
 			boolean clearCaches = this.options.contains(RestoreOption.CLEAR_CACHES);
 			if (clearCaches) {
-				// The entries never reach the log, so members of any release apply the
-				// same.
+				// The entries never reach the log.
 				states.forEach(ReplicatedState::clearCaches);
 			}
 			guard.checkRead();

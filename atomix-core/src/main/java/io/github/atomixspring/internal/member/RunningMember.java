@@ -145,7 +145,7 @@ final class RunningMember implements Supervised<RaftNode> {
 				: new FixedMembership(context, this.levels, this.peers, headroom);
 
 		// These parts serve the requests of operators and of other members.
-		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
+		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context);
 		this.backups = new Backups(config, engines, backupCalls, disks);
 		this.restores = new Restores(config, engines, backupCalls, headroom);
 		BackupSchedule schedule = config.backups();
@@ -157,7 +157,7 @@ final class RunningMember implements Supervised<RaftNode> {
 
 		// These parts monitor the Raft server and its storage.
 		this.votes = new VoteGuard(this.storage::groupDirectory);
-		this.space = new SpaceMonitor(context, headroom, this.peers, this.levels, this.restores::isUnderWay);
+		this.space = new SpaceMonitor(context, headroom, this.peers, this.restores::isUnderWay);
 		this.files = new FileMonitor(this.storage, config.logDurability(), handoff, config.scheduler());
 		this.supervisor = new Supervisor<>(config, this);
 		this.stallMonitor = new StallMonitor(config, this.view, engines, this.supervisor::stalled);

@@ -122,7 +122,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		check(electionTimeout == null || electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) >= 0,
 				"the election timeout must be at least 50 ms, not " + electionTimeout);
 		RULES.checkLimits(snapshotThreshold, minFreeSpace, maxHeapUse);
-		RULES.checkMaxFeatureLevel(maxFeatureLevel, registry != null);
+		RULES.checkMaxFeatureLevel(maxFeatureLevel);
 		RULES.checkRaftProperties(raftProperties);
 		if (backups != null) {
 			RULES.checkBackups(backups.interval(), backups.retention(), registry != null);

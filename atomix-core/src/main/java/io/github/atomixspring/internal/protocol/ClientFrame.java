@@ -33,9 +33,9 @@ public sealed interface ClientFrame {
 	 * @param cluster the name of the cluster
 	 * @param clusterId the id of the cluster, or null if not known yet
 	 * @param node the name of the node
-	 * @param partitions the number of partitions it is configured for; 0 from an earlier
-	 * release stands for 1
-	 * @param leases whether the node keeps to the history and the lease that it is told
+	 * @param partitions the number of partitions it is configured for
+	 * @param leases whether the node keeps to the history and the lease that it is told.
+	 * Each one does, but a leader of be10f07d checks it
 	 * @param claim what the node says about its registry, or null if it has none
 	 */
 	@Kind(1)
@@ -59,7 +59,7 @@ public sealed interface ClientFrame {
 	 * @param token identifies the request: a repeated one answers the same session
 	 * @param node the name of the node
 	 * @param timeout the timeout in milliseconds
-	 * @param revision the {@link Revision} of the session; 0 from an earlier release
+	 * @param revision the {@link Revision} of the session
 	 */
 	@Kind(2)
 	record Open(String token, String node, long timeout, int revision) implements ClientFrame {
@@ -76,7 +76,7 @@ public sealed interface ClientFrame {
 	 *
 	 * @param session the id of the session
 	 * @param eventsSeen the number up to which the session has all events
-	 * @param revision the {@link Revision} of the session; 0 from an earlier release
+	 * @param revision the {@link Revision} of the session
 	 */
 	@Kind(3)
 	record Resume(long session, long eventsSeen, int revision) implements ClientFrame {

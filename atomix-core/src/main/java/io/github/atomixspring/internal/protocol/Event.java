@@ -61,8 +61,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 * Events were dropped, so all state that is derived from events must be reloaded.
 	 *
 	 * @param source the only primitive whose events were dropped, or null if any earlier
-	 * event of the session may have been. A session of an earlier release ignores it, and
-	 * reloads all of its primitives
+	 * event of the session may have been
 	 */
 	@Kind(1)
 	record Resync(@OmitIfNull @Nullable PrimitiveId source) implements Event {

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * An element that was granted is gone if the session of its taker ends: the taker may
  * have it. So one that has waited is not granted the element by an event, which it may
  * never see, but told by {@link Ready} to collect it: it repeats its {@link Take}. What
- * was not collected goes back. Takers of earlier releases cannot do that and are granted
- * the element at once.
+ * was not collected goes back. A stored log may have takers that do not collect, which
+ * are granted the element at once.
  */
 public final class QueueMessages {
 

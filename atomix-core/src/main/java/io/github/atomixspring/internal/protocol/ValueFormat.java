@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a value is encoded. The bytes alone often do not tell: those of the text "17" are
  * also those of the number 12599. From {@link FeatureLevel#VALUE_FORMATS} on, such a
- * value therefore ends with a mark. The leader removes the marks for sessions of earlier
- * releases. Keys have none.
+ * value therefore ends with a mark. Keys have none.
  */
 public enum ValueFormat {
 

@@ -163,7 +163,8 @@ public final class ReplicatedState {
 		}
 		for (LogEntry.Item item : entry.items()) {
 			if (item.level() > this.level) {
-				// A member of an earlier release cannot decode this item, so all members
+				// Software that only knows this level cannot decode the item, so all
+				// members
 				// refuse the entry in the same way.
 				return this.outcome.refused(MessageCodec.unknown(LogEntry.class, item.getClass()).getMessage());
 			}

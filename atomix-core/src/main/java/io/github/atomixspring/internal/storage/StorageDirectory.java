@@ -137,8 +137,8 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a cluster name as it is stored in a directory, since members of earlier
-	 * releases compare it including white space.
+	 * Returns a cluster name as it is stored in a directory, including white space, since
+	 * the scheduled backups of the member are recognized by that name.
 	 * @param path the directory, which need not exist
 	 * @return the stored name if it differs only in surrounding white space, or else the
 	 * given one

@@ -82,9 +82,6 @@ class HeapAdmissionTests {
 	@BeforeEach
 	void open() {
 		this.member.lead();
-		for (int level = FeatureLevel.REFUSALS; level < FeatureLevel.BLOCKED_KEY_NAMES; level++) {
-			raise(level);
-		}
 		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB, 0));
 		this.link = TestLink.open(this.member, "t");
 	}
@@ -107,9 +104,7 @@ class HeapAdmissionTests {
 
 	@Test
 	void recordsAreGoneBeforeATaskIsRefused() {
-		for (int level = FeatureLevel.BLOCKED_KEY_NAMES; level <= FeatureLevel.TASK_RECORDS; level++) {
-			raise(level);
-		}
+		raise(FeatureLevel.TASK_RECORDS);
 		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB, 1_000));
 		for (int i = 0; i < 20; i++) {
 			assertAccepted(task(MAILS, "k", 1));
@@ -182,7 +177,6 @@ class HeapAdmissionTests {
 		assertThat(fill((i) -> put("atomix:{jobs}:stack-traces", i, 10_000))).isBetween(40, 60);
 		assertAccepted(put(windows.name(), 1, 10_003), put("buckets", 1, 50), put("atomix:{jobs}:states", 1, 500));
 		assertRefused(put("buckets", 1, 51));
-		raise(FeatureLevel.RATE_PERMITS);
 		IntFunction<Command> take = (i) -> new MapMessages.TakePermits(windows, -1 - i, 1, 5, 60_000, 9999, 0);
 		assertAccepted(new MapMessages.Clear(PrimitiveId.of(PrimitiveType.MAP, "atomix:{jobs}:stack-traces")),
 				new MapMessages.Update(windows, key(0), null, 0, Condition.always(), false));
@@ -266,9 +260,6 @@ class HeapAdmissionTests {
 		killAll();
 		assertAccepted(ordered("a", 1), ordered("b", MB), ordered("b", MB));
 		assertAccepted(ordered("b", MB));
-		// Members of earlier releases must keep the same result.
-		assertThat(refusal(ordered("d", 1))).contains("capacity").doesNotContain("'b'");
-		raise(FeatureLevel.BLOCKED_KEY_NAMES);
 		assertThat(refusal(ordered("d", 1))).contains("capacity", "'b'", " 3 of");
 		this.member.heapBudget(new HeapBudget("small", MB, 10 * MB, 0));
 		assertThat(refusal(ordered("d", 1))).contains("heap", "'b'");

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.testing.VirtualEventLoop;
 import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
@@ -43,11 +44,18 @@ public final class VirtualMember extends MemoryMember {
 	}
 
 	public VirtualMember(VirtualTime time, Duration leaderWait) {
-		this(time, time.newProcess("member"), leaderWait);
+		this(time, time.newProcess("member"), leaderWait, FeatureLevel.FLOOR);
 	}
 
-	private VirtualMember(VirtualTime time, VirtualProcess process, Duration leaderWait) {
-		super(process, leaderWait);
+	/**
+	 * Creates a member whose state has a feature level before it leads.
+	 */
+	VirtualMember(VirtualTime time, int storedLevel) {
+		this(time, time.newProcess("member"), Duration.ZERO, storedLevel);
+	}
+
+	private VirtualMember(VirtualTime time, VirtualProcess process, Duration leaderWait, int storedLevel) {
+		super(process, leaderWait, storedLevel);
 		this.time = time;
 		this.process = process;
 	}

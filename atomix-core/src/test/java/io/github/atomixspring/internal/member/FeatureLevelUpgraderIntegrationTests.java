@@ -25,11 +25,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.Role;
@@ -67,9 +65,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FeatureLevelUpgraderIntegrationTests {
 
 	/**
-	 * What the newer software knows.
+	 * What the older software knows.
 	 */
-	private static final int NEWER = FeatureLevel.BASE + 1;
+	private static final int OLDER = FeatureLevel.FLOOR;
+
+	private static final int NEWER = OLDER + 1;
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -90,8 +90,11 @@ class FeatureLevelUpgraderIntegrationTests {
 		}
 		start("n1", NEWER);
 		start("n2", NEWER);
-		start("n3", FeatureLevel.BASE);
+		start("n3", OLDER);
 		List.of("n1", "n2", "n3").forEach(this::awaitMember);
+		// A cluster that is below the floor would go straight to the level of all
+		// members.
+		leader().verify().join();
 	}
 
 	@AfterEach
@@ -103,48 +106,35 @@ class FeatureLevelUpgraderIntegrationTests {
 
 	@Test
 	void whatAnOldMemberDoesNotKnowIsNotUsedUntilItIsUpgraded() throws IOException {
-		Path backup = this.directory.resolve("backup");
-		RaftMember leader = newLeader();
-		leader.backups().orElseThrow().write(backup).join();
-		assertThat(leader.levels().findUnsupported(2).join()).contains("'n3'", "level 1, not 2");
-		assertNotRestored(backup, "restored yet", "'n3'", "level 1, not 2");
-		start("n4", NEWER);
-		// It may still be starting.
-		Awaitility.await()
-			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(
-					failure(leader.changeMembers(MemberChange.add(this.members.get(3).asListener()), SOON)))
-				.isInstanceOf(UnavailableException.class)
-				.hasMessageContainingAll("'n3'", "level 1"));
-		stop("n4");
-		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(1));
-		assertThat(format("n1")).isEqualTo(1);
+		assertNotRaised("'n3'", "level " + OLDER + ", not " + NEWER);
 		assertSameDigests();
+		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(OLDER));
+		assertThat(format("n1")).isEqualTo(OLDER + 1);
 		// One that is not there may be old as well.
 		stop("n3");
-		assertNotRestored(backup, "'n3' does not answer", "level 2");
+		assertNotRaised("'n3' does not answer", "level " + NEWER);
 		start("n3", NEWER);
 		awaitMember("n3");
-		leader().restores().orElseThrow().restore(backup, Set.of()).join();
-		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(3));
+		leader().levels().require(0, NEWER).join();
+		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(NEWER + 1));
 		assertSameDigests();
-		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
+		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(NEWER));
 		// A level outlives what was in memory.
 		stop("n1");
 		start("n1", NEWER);
 		awaitMember("n1");
-		Awaitility.await().atMost(TIMEOUT).until(() -> this.nodes.get("n1").engine(0).level() == 2);
+		Awaitility.await().atMost(TIMEOUT).until(() -> this.nodes.get("n1").engine(0).level() == NEWER);
 	}
 
 	@Test
 	void aMemberWithOlderSoftwareThanTheLevelStopsAndComesBackWithTheNewer() {
 		upgradeAndRaise();
 		stop("n3");
-		start("n3", FeatureLevel.BASE);
+		start("n3", OLDER);
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.until(() -> String.valueOf(node("n3").status().problem()), (problem) -> problem.contains("level 2")
-					&& problem.contains("up to 1") && node("n3").status().state() == NodeState.FAILED);
+			.until(() -> String.valueOf(node("n3").status().problem()), (problem) -> problem.contains("level " + NEWER)
+					&& problem.contains("up to " + OLDER) && node("n3").status().state() == NodeState.FAILED);
 		// The others do without it.
 		leader().verify().join();
 		stop("n3");
@@ -159,16 +149,16 @@ class FeatureLevelUpgraderIntegrationTests {
 		upgradeAndRaise();
 		RaftMember leader = leader();
 		Member added = this.members.get(3);
-		start("n4", FeatureLevel.BASE);
+		start("n4", OLDER);
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> failure(leader.changeMembers(MemberChange.add(added), SOON)).getMessage(),
-					(text) -> text.contains("'n4'") && text.contains("level 1, not 2"));
+					(text) -> text.contains("'n4'") && text.contains("level " + OLDER + ", not " + NEWER));
 		stop("n4");
 		start("n4", NEWER);
 		leader.changeMembers(MemberChange.add(added), TIMEOUT).join();
 		awaitMember("n4");
-		assertThat(format("n4")).as("marked before it was taken in").isEqualTo(3);
+		assertThat(format("n4")).as("marked before it was taken in").isEqualTo(NEWER + 1);
 		assertSameDigests();
 	}
 
@@ -188,7 +178,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		assertThat(format("n4")).as("marked for a level that may be outdated when it is added").isEqualTo(1);
 		raise.complete(null);
 		leader.changeMembers(MemberChange.add(added), TIMEOUT).join();
-		assertThat(format("n4")).isEqualTo(3);
+		assertThat(format("n4")).isEqualTo(NEWER + 1);
 	}
 
 	@Test
@@ -237,7 +227,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		levels.check();
 		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
 			levels.check();
-			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
+			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(NEWER));
 		});
 	}
 
@@ -245,24 +235,22 @@ class FeatureLevelUpgraderIntegrationTests {
 	void oneFollowerHoldsTheLevelAndAMemberThatHoldsALowerOneIsTakenIn() {
 		for (String id : List.of("n3", "n1", "n2")) {
 			stop(id);
-			start(id, FeatureLevel.LATEST, (id.equals("n3")) ? 4 : FeatureLevel.LATEST);
+			start(id, NEWER, (id.equals("n3")) ? OLDER : NEWER);
 			awaitMember(id);
 		}
-		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
-			RaftMember leader = newLeader();
-			assertThat(failure(leader.levels().require(0, 5))).hasMessageContainingAll("'n3'", "max-feature-level");
-			assertThat(leader.levels().requiredLevel()).isEqualTo(4);
-		});
-		start("n4", FeatureLevel.LATEST, 3);
+		assertNotRaised("'n3'", "max-feature-level");
+		assertThat(leader().levels().requiredLevel()).isEqualTo(OLDER);
+		upgradeAndRaise();
+		start("n4", NEWER, OLDER);
 		leader().changeMembers(MemberChange.add(this.members.get(3)), TIMEOUT).join();
-		Awaitility.await().atMost(TIMEOUT).until(() -> node("n4").engine(0).level() == 4);
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n4").engine(0).level() == NEWER);
 	}
 
-	private void assertNotRestored(Path backup, String... texts) {
+	private void assertNotRaised(String... texts) {
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(failure(leader().restores().orElseThrow().restore(backup, Set.of())))
-				.isInstanceOf(BackupException.class)
+			.untilAsserted(() -> assertThat(failure(newLeader().levels().require(0, NEWER)))
+				.isInstanceOf(UnavailableException.class)
 				.hasMessageContainingAll((CharSequence[]) texts));
 	}
 
@@ -271,8 +259,8 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n3", NEWER);
 		awaitMember("n3");
 		RaftMember leader = leader();
-		leader.levels().require(0, FeatureLevel.RESTORE).join();
-		Awaitility.await().atMost(TIMEOUT).until(() -> node("n3").engine(0).level() == 2);
+		leader.levels().require(0, NEWER).join();
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n3").engine(0).level() == NEWER);
 	}
 
 	private void assertSameDigests() {

@@ -54,11 +54,11 @@ class FoundersIntegrationTests {
 					"raft.server.rpc.first-election.timeout.max", "120s"))
 			.build();
 		try (RaftMember newer = create(TestConfig.of("aging", "n1", members, directory.resolve("n1")).build(),
-				FeatureLevel.LATEST); RaftMember older = create(slowElection, FeatureLevel.KEY_MIGRATION)) {
+				FeatureLevel.LATEST); RaftMember older = create(slowElection, FeatureLevel.FLOOR)) {
 			TestMembers.start(newer);
 			TestMembers.start(older);
 			Awaitility.await().until(() -> newer.engine(0).lastNumber() > 0);
-			assertThat(newer.engine(0).level()).isEqualTo(FeatureLevel.KEY_MIGRATION);
+			assertThat(newer.engine(0).level()).isEqualTo(FeatureLevel.FLOOR);
 			TestCluster.atOnce(List.of(newer, older), RaftMember::terminate);
 		}
 	}
@@ -88,7 +88,7 @@ class FoundersIntegrationTests {
 
 	private static Function<EngineContext, Engine> preparingAfter(CompletableFuture<Void> answers) {
 		return (context) -> new Engine(new EngineContext(context.config(), context.durability(), context.lease(),
-				() -> answers.thenCompose((answered) -> context.founders().get())));
+				() -> answers.thenCompose((answered) -> context.levelPreparation().get())));
 	}
 
 	private static RaftMember create(ServerConfig config, int known) {

@@ -19,27 +19,22 @@ package io.github.atomixspring.internal.member;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.consensus.EngineContext;
-import io.github.atomixspring.internal.net.session.Link;
-import io.github.atomixspring.internal.net.session.LinkHandler;
-import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.LogWatch;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
@@ -70,31 +65,8 @@ class LevelOfOneMemberIntegrationTests {
 	}
 
 	@Test
-	void theLevelWaitsForAClientOfTheFirstReleaseAndNamesIt() {
-		try (RaftMember member = start(FeatureLevel.RESTORE)) {
-			Awaitility.await().until(() -> member.statistics().gateway().serving() == 1);
-			member.levels().require(0, FeatureLevel.RESTORE).join();
-			// A cluster that nobody has used would begin anew at the latest level.
-			new OldClient(member, "first").leave();
-		}
-		try (RaftMember member = start(FeatureLevel.LATEST)) {
-			Awaitility.await().until(() -> member.statistics().gateway().serving() == 1);
-			OldClient client = new OldClient(member, "reports");
-			Awaitility.await()
-				.untilAsserted(() -> assertThatThrownBy(member.levels().require(0, FeatureLevel.KEY_MIGRATION)::join)
-					.hasMessageContainingAll("'reports'", "release"));
-			assertThat(member.engine(0).level()).isEqualTo(FeatureLevel.RESTORE);
-			client.leave();
-			Awaitility.await().until(() -> {
-				member.levels().check();
-				return member.engine(0).level() >= FeatureLevel.KEY_MIGRATION;
-			});
-		}
-	}
-
-	@Test
 	void aHeldLevelRisesOnlyWithoutTheHoldAndIsNeverLowered() {
-		int held = FeatureLevel.LATEST - 1;
+		int held = FeatureLevel.FLOOR;
 		try (RaftMember member = startHolding(held)) {
 			member.levels().check();
 			member.levels().check();
@@ -116,6 +88,13 @@ class LevelOfOneMemberIntegrationTests {
 		}
 	}
 
+	@Test
+	void noLevelBelowTheFloorCanBeHeld() {
+		assertThatExceptionOfType(ClusterConfigurationException.class)
+			.isThrownBy(() -> startHolding(FeatureLevel.FLOOR - 1))
+			.withMessageContainingAll("atomix.cluster.max-feature-level", "at least the feature level 8", "Remove");
+	}
+
 	private RaftMember startHolding(int level) {
 		RaftMember member = new RaftMember(TestConfig.from(config()).withMaxFeatureLevel(level).build(), null);
 		TestMembers.start(member);
@@ -124,53 +103,8 @@ class LevelOfOneMemberIntegrationTests {
 		return member;
 	}
 
-	private RaftMember start(int known) {
-		RaftMember member = new RaftMember(config(), TestEngines.create(known), null);
-		TestMembers.start(member);
-		return member;
-	}
-
 	private ServerConfig config() {
 		return TestConfig.of("aging", "n1", this.members, this.directory).build();
-	}
-
-	private static final class OldClient implements LinkHandler {
-
-		private final CompletableFuture<Long> session = new CompletableFuture<>();
-
-		private final CompletableFuture<Void> closed = new CompletableFuture<>();
-
-		private final Link link;
-
-		OldClient(RaftMember member, String name) {
-			this.link = member.engine(0).acceptor().accept(this);
-			this.link.send(new ClientFrame.Hello(1, "aging", null, name, 1, false));
-			this.link.send(new ClientFrame.Open(name, name, 600_000, 0));
-			this.session.join();
-		}
-
-		void leave() {
-			this.link.send(new ClientFrame.Close(this.session.join()));
-			this.closed.join();
-		}
-
-		@Override
-		public void received(ServerFrame frame) {
-			if (frame instanceof ServerFrame.Opened opened) {
-				this.session.complete(opened.session());
-			}
-			else if (frame instanceof ServerFrame.Expired) {
-				this.closed.complete(null);
-			}
-		}
-
-		@Override
-		public void closed(@Nullable Throwable cause) {
-			IllegalStateException failure = new IllegalStateException("The link was closed", cause);
-			this.session.completeExceptionally(failure);
-			this.closed.completeExceptionally(failure);
-		}
-
 	}
 
 }

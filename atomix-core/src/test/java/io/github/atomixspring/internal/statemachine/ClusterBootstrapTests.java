@@ -61,28 +61,17 @@ class ClusterBootstrapTests {
 		begin(log, BIRTH);
 		assertThat(log.state().time()).isEqualTo(700);
 		assertThat(log.state().stamp()).isEqualTo(700);
-		assertThat(log.state().level()).isEqualTo(FeatureLevel.RESTORE);
+		assertThat(log.state().level()).isEqualTo(FeatureLevel.FLOOR);
 		assertThat(log.state().primitiveCount()).isZero();
 		assertThat(log.state().nextDeadline()).isEqualTo(ReplicatedState.NEVER);
-	}
-
-	@Test
-	void softwareThatKnowsNothingOfItDoesTheSame() {
-		StateLog log = new StateLog(true);
-		begin(log, BIRTH);
-		token(log, log.open("n", 60_000));
-		ReplicatedState released = new ReplicatedState(FeatureLevel.RESTORE);
-		log.entries().forEach(released::apply);
-		assertThat(StateLog.digest(released)).isEqualTo(log.digest());
 	}
 
 	@Test
 	void aClusterThatHasBegunGoesOnFromWhereItIs() {
 		StateLog log = new StateLog();
 		log.open("n", 60_000);
-		assertThat(ClusterBootstrap.next(log.state(), BIRTH, FeatureLevel.RESTORE)).isNull();
-		assertThat(ClusterBootstrap.next(StateLog.copy(begin(BIRTH).state()), BIRTH + 1, FeatureLevel.RESTORE))
-			.isNull();
+		assertThat(ClusterBootstrap.next(log.state(), BIRTH)).isNull();
+		assertThat(ClusterBootstrap.next(StateLog.copy(begin(BIRTH).state()), BIRTH + 1)).isNull();
 	}
 
 	@Test
@@ -105,30 +94,16 @@ class ClusterBootstrapTests {
 		log.append(new LogEntry.Begin(floor));
 		assertThat(log.state().hasSession(old)).isFalse();
 		assertThat(token(log, session)).isGreaterThan(floor);
-		assertThat(ClusterBootstrap.ofHistory(StateLog.copy(log.state()), BIRTH + 1_000, FeatureLevel.BASE)).isNull();
+		assertThat(ClusterBootstrap.ofHistory(StateLog.copy(log.state()), BIRTH + 1_000)).isNull();
 		ReplicatedState replayed = new ReplicatedState();
 		log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(log.digest());
 	}
 
-	@Test
-	void onlyANewClusterWithARegistryBeginsAtTheLevelOfItsFounder() {
-		StateLog fresh = new StateLog();
-		beginHistory(fresh, BIRTH, FeatureLevel.LATEST);
-		assertThat(fresh.state().level()).isEqualTo(FeatureLevel.LATEST);
-		StateLog used = new StateLog();
-		beginHistory(used, BIRTH);
-		beginHistory(used, BIRTH + 1_000, FeatureLevel.LATEST);
-		assertThat(used.state().level()).isEqualTo(FeatureLevel.HISTORIES);
-	}
-
 	private static void beginHistory(StateLog log, long history) {
-		beginHistory(log, history, FeatureLevel.BASE);
-	}
-
-	private static void beginHistory(StateLog log, long history, int founders) {
+		raiseToFloor(log);
 		LongFunction<LogEntry.Item> next;
-		while ((next = ClusterBootstrap.ofHistory(log.state(), history, founders)) != null) {
+		while ((next = ClusterBootstrap.ofHistory(log.state(), history)) != null) {
 			assertThat(log.append(next.apply(log.now())).failure()).isNull();
 		}
 	}
@@ -139,11 +114,18 @@ class ClusterBootstrapTests {
 		return log;
 	}
 
+	private static void raiseToFloor(StateLog log) {
+		while (log.state().level() < FeatureLevel.FLOOR) {
+			log.append(new LogEntry.Raise(log.state().level() + 1));
+		}
+	}
+
 	private static void begin(StateLog log, long birth) {
-		LongFunction<LogEntry.Item> next = ClusterBootstrap.next(log.state(), birth, FeatureLevel.RESTORE);
+		raiseToFloor(log);
+		LongFunction<LogEntry.Item> next = ClusterBootstrap.next(log.state(), birth);
 		while (next != null) {
 			assertThat(log.append(next.apply(log.now())).failure()).isNull();
-			next = ClusterBootstrap.next(log.state(), birth, FeatureLevel.RESTORE);
+			next = ClusterBootstrap.next(log.state(), birth);
 		}
 	}
 

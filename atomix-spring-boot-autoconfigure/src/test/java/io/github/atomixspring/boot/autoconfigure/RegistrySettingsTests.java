@@ -24,10 +24,8 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.internal.spring.node.StartupWait;
-import io.github.atomixspring.messaging.DistributedTaskQueue;
-import io.github.atomixspring.messaging.TaskOptions;
-import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.session.SessionState;
@@ -46,7 +44,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -118,24 +115,21 @@ class RegistrySettingsTests {
 	}
 
 	@Test
-	void heldFeatureLevelRefusesWhatNeedsAHigherOne() {
-		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=4").run((context) -> {
-			DistributedTaskQueue<String> tasks = context.getBean(Atomix.class).taskQueue("tasks", String.class);
-			TaskOptions keyed = TaskOptions.now().withKey("key");
-			tasks.submit("first", keyed);
-			assertThatExceptionOfType(CommandRejectedException.class)
-				.isThrownBy(() -> tasks.submitIfAbsent("second", keyed))
-				.withMessageContaining("atomix.cluster.max-feature-level");
+	void featureLevelIsHeldAtTheFloor() {
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=8").run((context) -> {
+			Atomix atomix = context.getBean(Atomix.class);
+			assertThat(atomix.atomicLong("n").incrementAndGet()).isOne();
+			assertThat(((PrimitiveSession) atomix.session()).featureLevel()).isEqualTo(8);
 		});
 	}
 
 	@Test
-	void featureLevelBelowThatOfARegistryCannotBeHeld() {
-		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=2")
+	void featureLevelBelowTheFloorCannotBeHeld() {
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=7")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(ClusterConfigurationException.class)
-				.hasMessageContaining("'atomix.cluster.max-feature-level' is '2'"));
+				.hasMessageContaining("'atomix.cluster.max-feature-level' is '7'"));
 	}
 
 	@Test
