@@ -81,13 +81,15 @@ record CacheCalls(OperationChannel operations, Encoding<byte[]> values) {
 		}
 		long size = CacheMessages.size(1, (long) key.length + value.length + write.room());
 		return this.operations
-			.query(new MapMessages.Size(this.operations.id(), true), ReadConsistency.SEQUENTIAL, Result.class)
-			.thenCompose(this.operations.asCaller((Result answer) -> {
+			.query(new MapMessages.Size(this.operations.id(), true), ReadConsistency.SEQUENTIAL,
+					MapMessages.Usage.class)
+			.thenCompose(this.operations.asCaller((MapMessages.Usage usage) -> {
 				// A node that had yet to connect has only now learned the level.
 				if (isSupported()) {
 					return submit(write, budget);
 				}
-				long needed = used(answer, size) + size;
+				long needed = size
+						+ CacheMessages.size(usage.values() + usage.claims(), usage.valueBytes() + usage.claimBytes());
 				if (needed <= CacheMessages.shareForNewKeys(budget.maxBytes())
 						|| (needed <= budget.maxBytes() && write.expected() != null)) {
 					return update(key, write, condition(write), Outcome.MISMATCH);
@@ -96,14 +98,6 @@ record CacheCalls(OperationChannel operations, Encoding<byte[]> values) {
 						? update(key, write, Condition.present(), Outcome.FULL)
 						: CompletableFuture.completedFuture(Written.of(Outcome.FULL, null));
 			}));
-	}
-
-	// A member that only tells the number of entries is assumed to have ones of this
-	// size.
-	private static long used(Result answer, long size) {
-		return (answer instanceof MapMessages.Usage usage)
-				? CacheMessages.size(usage.values() + usage.claims(), usage.valueBytes() + usage.claimBytes())
-				: ((Result.Number) answer).value() * size;
 	}
 
 	private CompletableFuture<Written> update(byte[] key, Write write, Condition condition, Outcome otherwise) {
