@@ -50,19 +50,15 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 
 /**
- * What programs may use of the published modules. Each line is something that can be
- * done: a program is broken when one goes away, never when one is added.
+ * Describes what programs can do with the types of the API, and with the properties. Each
+ * line is something that can be done: a program is broken when one goes away, never when
+ * one is added.
  */
 final class PublicApi {
 
 	private static final String BASE = "io.github.atomixspring";
 
-	/**
-	 * Named only by the deprecated factories with which a node makes its primitives.
-	 * Programs cannot get instances of these, so only their names are pinned.
-	 */
-	static final List<String> PLUMBING = List.of(BASE + ".proxy.Participant", BASE + ".proxy.TransactionalCells",
-			BASE + ".session.PrimitiveSession", BASE + ".session.Sessions");
+	static final String PROPERTIES = "properties";
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -70,29 +66,23 @@ final class PublicApi {
 
 	private final Map<String, Set<String>> lines = new TreeMap<>();
 
-	private PublicApi() {
+	private final Set<String> types;
+
+	private PublicApi(Set<String> types) {
+		this.types = types;
 	}
 
 	/**
 	 * Describes the API.
-	 * @param inherited whether to tell what types inherit from others than those here: it
-	 * is no loss when a method is only there by inheritance
-	 * @return the lines of each type, and those of the properties
+	 * @param types the names of its types
+	 * @return the lines of each of these types that is public, and those of the
+	 * properties
 	 */
-	static Map<String, Set<String>> describe(boolean inherited) throws IOException {
-		PublicApi api = new PublicApi();
-		for (JavaClass type : CLASSES) {
-			if (isPublic(type) && !isInternal(type)) {
-				api.type(type, inherited);
-			}
-		}
+	static Map<String, Set<String>> describe(Set<String> types) throws IOException {
+		PublicApi api = new PublicApi(types);
+		CLASSES.stream().filter((type) -> types.contains(type.getName()) && isPublic(type)).forEach(api::type);
 		api.properties();
 		return api.lines;
-	}
-
-	private static boolean isInternal(JavaClass type) {
-		return type.getPackageName().startsWith(BASE + ".internal.") || PLUMBING.contains(type.getName())
-				|| type.getEnclosingClass().filter(PublicApi::isInternal).isPresent();
 	}
 
 	private static boolean isPublic(JavaClass type) {
@@ -100,7 +90,7 @@ final class PublicApi {
 				&& type.getEnclosingClass().map(PublicApi::isPublic).orElse(true);
 	}
 
-	private void type(JavaClass type, boolean inherited) {
+	private void type(JavaClass type) {
 		Set<String> lines = this.lines.computeIfAbsent(type.getName(), (name) -> new TreeSet<>());
 		lines.add("is " + (type.isAnnotation() ? "an annotation" : type.isInterface() ? "an interface"
 				: type.isEnum() ? "an enum" : type.isRecord() ? "a record" : "a class"));
@@ -114,7 +104,7 @@ final class PublicApi {
 				.collect(Collectors.joining(", ", "consists of (", ")")));
 		}
 		Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream())
-			.filter((parent) -> !isInternal(parent))
+			.filter((parent) -> !parent.getName().startsWith(BASE) || this.types.contains(parent.getName()))
 			.forEach((parent) -> lines.add("extends " + parent.getName()));
 		List<JavaMethod> open = type.getAllMethods()
 			.stream()
@@ -132,7 +122,7 @@ final class PublicApi {
 		}
 		Collection<JavaMember> members = type.getAllMembers()
 			.stream()
-			.filter((member) -> inherited || member.getOwner().getPackageName().startsWith(BASE))
+			.filter((member) -> member.getOwner().getPackageName().startsWith(BASE))
 			.filter((member) -> member.getOwner().equals(type) || !(member instanceof JavaCodeUnit unit)
 					|| !unit.isConstructor())
 			.filter((member) -> member.getModifiers().contains(JavaModifier.PUBLIC)
@@ -211,13 +201,13 @@ final class PublicApi {
 	}
 
 	private void properties() throws IOException {
-		Set<String> lines = this.lines.computeIfAbsent("properties", (name) -> new TreeSet<>());
+		Set<String> lines = this.lines.computeIfAbsent(PROPERTIES, (name) -> new TreeSet<>());
 		for (URL url : Collections
 			.list(getClass().getClassLoader().getResources("META-INF/spring-configuration-metadata.json"))) {
 			try (InputStream stream = url.openStream()) {
 				for (JsonNode property : JsonMapper.shared().readTree(stream).path("properties")) {
 					String name = property.path("name").asString();
-					if (name.startsWith("atomix.") && !property.at("/deprecation/level").asString("").equals("error")) {
+					if (name.startsWith("atomix.")) {
 						lines.add(name + ": " + property.path("type").asString());
 					}
 				}

@@ -23,20 +23,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import io.github.atomixspring.Atomix;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the API has all that {@code public-api.txt} lists: what programs use stays.
- * With {@code -Dapi.update} the test writes the file, which then lists what was added.
+ * Tests that the modules have all that {@code public-api.txt} lists. That file defines
+ * the API. With {@code -Dapi.update}, each type in it is described anew, so a type
+ * becomes API when its name is added there.
  */
 @Tag("full-length")
 class PublicApiTests {
@@ -45,47 +46,68 @@ class PublicApiTests {
 
 	private static final Pattern OWN_TYPE = Pattern.compile("io\\.github\\.atomixspring[\\w.$]+");
 
-	@Test
-	@Tag("smoke")
-	void nothingThatProgramsUseIsGone() throws IOException {
+	private static Map<String, Set<String>> pinned;
+
+	private static Map<String, Set<String>> current;
+
+	@BeforeAll
+	static void describe() throws IOException {
+		current = PublicApi.describe(read().keySet());
 		if (System.getProperty("api.update") != null) {
-			Files.write(FILE,
-					PublicApi.describe(false)
-						.entrySet()
-						.stream()
-						.flatMap((type) -> Stream.concat(Stream.of(type.getKey()),
-								type.getValue().stream().map((line) -> "\t" + line)))
-						.toList());
+			write(current);
 		}
-		Map<String, Set<String>> current = PublicApi.describe(true);
-		List<String> gone = new ArrayList<>();
-		String type = "";
-		for (String line : Files.readAllLines(FILE)) {
-			if (!line.startsWith("\t")) {
-				type = line;
-			}
-			if (!current.getOrDefault(type, Set.of()).contains(line.trim()) && !current.containsKey(line)) {
-				gone.add(type + ": " + line.trim());
-			}
-		}
-		assertThat(type).isNotEmpty();
-		assertThat(gone).as("gone from the public API; deprecate and keep it").isEmpty();
+		pinned = read();
 	}
 
 	@Test
-	void theTypesThatTheApiHandsOutArePartOfIt() throws IOException {
-		Map<String, Set<String>> api = PublicApi.describe(false);
-		Set<String> named = api.entrySet()
-			.stream()
-			.filter((type) -> !type.getKey().equals("properties"))
-			.flatMap((type) -> type.getValue().stream())
-			.filter((line) -> !line.startsWith("extends "))
-			.flatMap((line) -> OWN_TYPE.matcher(line).results())
-			.map(MatchResult::group)
-			.collect(Collectors.toCollection(TreeSet::new));
-		named.removeAll(api.keySet());
-		assertThat(named).as("named by the public API, but not part of it")
-			.containsExactlyElementsOf(PublicApi.PLUMBING);
+	@Tag("smoke")
+	void nothingThatIsPinnedIsGone() {
+		List<String> gone = new ArrayList<>();
+		pinned.forEach((type, lines) -> lines.stream()
+			.filter((line) -> !current.getOrDefault(type, Set.of()).contains(line))
+			.forEach((line) -> gone.add(type + ": " + line)));
+		assertThat(pinned).containsKey(Atomix.class.getName());
+		assertThat(gone)
+			.as("gone from the API. If users gain from that, add the upgrade step to the changelog, and update " + FILE)
+			.isEmpty();
+	}
+
+	@Test
+	void signaturesNameOnlyPinnedTypes() {
+		List<String> unpinned = new ArrayList<>();
+		current.forEach((type, lines) -> lines.stream()
+			.filter((line) -> !type.equals(PublicApi.PROPERTIES))
+			.filter((line) -> OWN_TYPE.matcher(line).results().anyMatch((named) -> !pinned.containsKey(named.group())))
+			.forEach((line) -> unpinned.add(type + ": " + line)));
+		assertThat(unpinned).as("name a type that is not API. Hide the member, or add the type to " + FILE).isEmpty();
+	}
+
+	@Test
+	void noInternalTypeIsPinned() {
+		assertThat(pinned.keySet()).noneMatch((type) -> type.contains(".internal."));
+	}
+
+	private static Map<String, Set<String>> read() throws IOException {
+		Map<String, Set<String>> api = new TreeMap<>();
+		Set<String> lines = new TreeSet<>();
+		for (String line : Files.readAllLines(FILE)) {
+			if (line.startsWith("\t")) {
+				lines.add(line.trim());
+			}
+			else {
+				lines = api.computeIfAbsent(line, (type) -> new TreeSet<>());
+			}
+		}
+		return api;
+	}
+
+	private static void write(Map<String, Set<String>> api) throws IOException {
+		List<String> text = new ArrayList<>();
+		api.forEach((type, lines) -> {
+			text.add(type);
+			lines.forEach((line) -> text.add("\t" + line));
+		});
+		Files.write(FILE, text);
 	}
 
 }
