@@ -43,7 +43,6 @@ import static org.assertj.core.api.Assertions.tuple;
 /**
  * Tests for ordering keys, limits, pauses, headers and exports, through the API.
  */
-@SuppressWarnings("deprecation")
 class TaskControlTests {
 
 	private static final TaskOptions KEY = TaskOptions.now().withKey("key");

@@ -34,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for deliveries that are not held, and for those that are excused.
  */
-@SuppressWarnings("deprecation")
 class TaskDeliveryTests {
 
 	private static final ConsumerOptions EXPLICIT = new ConsumerOptions(1, ConsumerOptions.Acknowledgement.EXPLICIT);

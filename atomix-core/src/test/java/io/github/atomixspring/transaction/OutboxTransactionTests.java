@@ -45,7 +45,6 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for the calls of task queues in a transaction.
  */
-@SuppressWarnings("deprecation")
 class OutboxTransactionTests {
 
 	private final FakeCluster cluster = new FakeCluster();
