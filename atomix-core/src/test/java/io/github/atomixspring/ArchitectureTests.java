@@ -16,9 +16,11 @@
 
 package io.github.atomixspring;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -57,7 +59,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 /**
  * Tests that the packages depend on each other as the architecture says, and that the
@@ -345,9 +346,10 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void typesForUsersSaySinceWhenTheyAre() {
+	void typesForUsersSaySinceWhenTheyAre() throws IOException {
 		for (Class<?> type : api().toList()) {
-			assertThat(source(type)).as(type.getName()).containsPattern("\\n \\* @since \\d");
+			Path source = Path.of("src", "main", "java").resolve(type.getName().replace('.', '/') + ".java");
+			assertThat(Files.readString(source)).as(type.getName()).containsPattern("\\n \\* @since \\d");
 		}
 	}
 
@@ -358,12 +360,7 @@ class ArchitectureTests {
 		return CLASSES.stream()
 			.filter((type) -> !type.getPackageName().startsWith(INTERNAL))
 			.filter((type) -> type.getModifiers().contains(JavaModifier.PUBLIC) && type.isTopLevelClass())
-			.<Class<?>>map(JavaClass::reflect)
-			.filter((type) -> !source(type).contains("\n * @hidden"));
-	}
-
-	private static String source(Class<?> type) {
-		return contentOf(Path.of("src", "main", "java", type.getName().replace('.', '/') + ".java").toFile());
+			.map(JavaClass::reflect);
 	}
 
 	private static boolean hasMethod(Class<?> type, String name) {

@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.session.PrimitiveSession;
  * <p>
  * This is not API: applications get their primitives from {@code Atomix}.
  *
+ * @since 0.1.0
  * @hidden
  */
 public final class Groups {

@@ -27,6 +27,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
  * <p>
  * This is not API: applications get their primitives from {@code Atomix}.
  *
+ * @since 0.1.0
  * @hidden
  */
 public final class Maps {

@@ -30,6 +30,7 @@ import org.springframework.util.StringUtils;
  * Creates clients from the properties. This is not API: it is public only for the import
  * of configuration, which needs a client before there is a context.
  *
+ * @since 0.1.0
  * @hidden
  */
 public final class ClientSettings {
