@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -269,7 +268,7 @@ final class ProcessCluster implements AutoCloseable {
 	}
 
 	static void say(String line) {
-		System.out.println(LocalTime.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);
+		System.out.println("%tT %s".formatted(LocalTime.now(), line));
 	}
 
 	@Override
