@@ -34,9 +34,7 @@ import javax.net.ssl.SSLEngine;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
-import io.github.atomixspring.internal.net.tls.TlsMismatchException;
 import io.github.atomixspring.testing.TestAuthority;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -248,8 +246,7 @@ class ConnectionTests {
 	void serverThatSpeaksHttpIsNamed() throws Exception {
 		dial(null);
 		write("HTTP/1.1 400".getBytes(StandardCharsets.US_ASCII));
-		assertThat(this.near.end()).isInstanceOf(PeerProblemException.class)
-			.hasMessageContainingAll("127.0.0.1", "plain TCP");
+		assertThat(this.near.end()).isInstanceOf(RefusedException.class).hasMessageContaining("plain TCP");
 	}
 
 	@ParameterizedTest
@@ -268,7 +265,7 @@ class ConnectionTests {
 			throw new IOException("it costs " + "€".repeat(1000));
 		}, (failure) -> {
 		}));
-		assertThat(this.near.end()).isInstanceOf(PeerProblemException.class).hasMessageContaining("it costs €€€");
+		assertThat(this.near.end()).isInstanceOf(RefusedException.class).hasMessageContaining("it costs €€€");
 	}
 
 	@Test

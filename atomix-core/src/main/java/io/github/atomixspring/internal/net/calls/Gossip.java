@@ -174,7 +174,7 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param lag for how many milliseconds the archive has lacked a change, if it leads
 	 * @param size the bytes in the archive, if it leads
 	 * @param problem why it cannot write to the archive, or null
-	 * @param history the history of {@code stored}, or 0 from an earlier release
+	 * @param history the history of {@code stored}
 	 * @param stored the index up to which it knows the archive to have that history
 	 * @param outage why it refuses the calls that need the archive, if it leads
 	 */

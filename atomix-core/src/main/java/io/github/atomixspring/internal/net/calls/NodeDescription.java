@@ -53,19 +53,18 @@ import org.jspecify.annotations.Nullable;
  * @param leader the node id of the leader, or null
  * @param snapshotIndex the index of the last snapshot, or -1
  * @param digestIndex the index at which the digest was computed
- * @param partitions the number of partitions; 0 from an earlier release stands for 1
+ * @param partitions the number of partitions, at least 1
  * @param more the descriptions of all partitions but the first
- * @param level the greatest feature level that its software supports; 0 from a release
- * without levels stands for the base level
+ * @param level the greatest feature level that its software supports
  * @param freeSpace how many bytes are free on its disk, or -1
  * @param requiredSpace how many bytes must be free for it to accept writes, or 0
  * @param shortage why it refuses writes for lack of disk space, or null
  * @param usedMemory how many bytes of its heap hold long-lived objects
  * @param memoryLimit up to how many such bytes it accepts writes, or 0
  * @param memoryShortage why it refuses writes for lack of memory, or null
- * @param heapBudget what its heap has room for, or null from an earlier release
+ * @param heapBudget what its heap has room for, or null if it does not say
  * @param standstills for how many milliseconds it has seen no leader serve each
- * partition, counted from before its start, or null from an earlier release
+ * partition, counted from before its start, or null if it does not say
  */
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,
 		String phase, List<PeerInfo> peers, List<String> members, String state, @Nullable String problem, String role,
@@ -187,13 +186,8 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 						this.commitIndex, this.appliedIndex, this.snapshotIndex, this.digestIndex, this.digest)),
 				Stream.ofNullable(this.more).flatMap(List::stream));
 		return new NodeStatus(this.cluster, this.clusterId, this.node, nodeState, this.problem, configured,
-				all.map(PartitionDescription::toStatus).toList(), storage(), memory());
-	}
-
-	private @Nullable StorageStatus storage() {
-		// An earlier release does not send these fields, which are zero then.
-		return (this.freeSpace != 0 || this.requiredSpace != 0)
-				? new StorageStatus(this.freeSpace, this.requiredSpace, this.shortage) : null;
+				all.map(PartitionDescription::toStatus).toList(),
+				new StorageStatus(this.freeSpace, this.requiredSpace, this.shortage), memory());
 	}
 
 	private @Nullable MemoryStatus memory() {

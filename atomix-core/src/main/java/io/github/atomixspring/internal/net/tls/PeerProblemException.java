@@ -35,20 +35,12 @@ public final class PeerProblemException extends IOException {
 	}
 
 	/**
-	 * Returns the exception for a connection or a call that the other node has refused.
+	 * Returns the exception for a call that the certificate of this node does not permit.
 	 * @param address the address of the other node
 	 * @param reason what the other node says
 	 */
 	public static PeerProblemException refusal(String address, String reason) {
 		return new PeerProblemException(address, "it refuses this instance (" + reason + ")", null);
-	}
-
-	/**
-	 * Returns the exception for an address at which something else than a member answers.
-	 */
-	public static PeerProblemException otherProtocol(String address) {
-		return new PeerProblemException(address, "it does not use the Atomix protocol. Check the address, and have "
-				+ "any proxy or service mesh treat that port as plain TCP", null);
 	}
 
 	/**

@@ -38,7 +38,7 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.RecordingHandler;
-import io.github.atomixspring.internal.net.tls.PeerProblemException;
+import io.github.atomixspring.internal.net.RefusedException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestAuthority;
@@ -165,8 +165,7 @@ class WirePortIntegrationTests {
 		try (LogWatch log = new LogWatch()) {
 			TlsConfig app = TlsConfig.of(authority.issue("intruder", "app.example"));
 			String problem = "'CN=intruder' [app.example] is not that of a member";
-			assertThat(connect(secure.members().get(0), app, Greeting.LOG).end())
-				.isInstanceOf(PeerProblemException.class)
+			assertThat(connect(secure.members().get(0), app, Greeting.LOG).end()).isInstanceOf(RefusedException.class)
 				.hasMessageContainingAll(problem, "atomix.security.members");
 			assertThat(log.lines()).anyMatch((line) -> line.contains("refused") && line.contains(problem));
 		}
@@ -204,8 +203,8 @@ class WirePortIntegrationTests {
 			for (int i = 0; i < limit; i++) {
 				assertThat(openRaw(member, Greeting.SESSION, "client")).as("connection %d", i).isTrue();
 			}
-			assertThat(connect(member, null, Greeting.SESSION).end()).isInstanceOf(PeerProblemException.class)
-				.hasMessageContainingAll(member.address(), problem, "fewer instances");
+			assertThat(connect(member, null, Greeting.SESSION).end()).isInstanceOf(RefusedException.class)
+				.hasMessageContainingAll(problem, "fewer instances");
 			assertThat(log.lines()).anyMatch((line) -> line.contains("'n1' refused") && line.contains(problem));
 			assertThat(openRaw(member, Greeting.SESSION, "n1")).as("a voter").isTrue();
 			assertThat(connect(member, null, Greeting.LOG).wasAccepted()).isTrue();

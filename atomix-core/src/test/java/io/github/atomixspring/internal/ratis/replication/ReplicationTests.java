@@ -25,7 +25,7 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
-import io.github.atomixspring.internal.net.tls.PeerProblemException;
+import io.github.atomixspring.internal.net.RefusedException;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class ReplicationTests {
 				// This answer fails in another way than a second connection, which would
 				// time out.
 				prepared.getOutputStream().write(new byte[64]);
-				then(listener).should(timeout(60_000)).failed(any(PeerProblemException.class));
+				then(listener).should(timeout(60_000)).failed(any(RefusedException.class));
 			}
 		}
 		finally {

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.net.tls;
+package io.github.atomixspring.internal.net;
 
 import java.io.IOException;
 
