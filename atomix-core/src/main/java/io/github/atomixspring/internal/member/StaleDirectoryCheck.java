@@ -38,9 +38,8 @@ import io.github.atomixspring.internal.storage.StorageFailures;
  * that it has forgotten entries that it acknowledged.
  * <p>
  * Each member knows the commit index that every other member last reported, and that much
- * was on the other member's disk. A member forgets these indexes when it restarts, and
- * earlier releases do not report them. Restoring the directories of all members at once
- * is therefore not refused.
+ * was on the other member's disk. A member forgets these indexes when it restarts.
+ * Restoring the directories of all members at once is therefore not refused.
  */
 final class StaleDirectoryCheck {
 

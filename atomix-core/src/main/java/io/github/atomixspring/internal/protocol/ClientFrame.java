@@ -80,9 +80,6 @@ public sealed interface ClientFrame {
 	 */
 	@Kind(3)
 	record Resume(long session, long eventsSeen, int revision) implements ClientFrame {
-		public Resume(long session, long eventsSeen) {
-			this(session, eventsSeen, 0);
-		}
 
 	}
 

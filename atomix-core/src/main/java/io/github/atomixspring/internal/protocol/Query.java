@@ -54,8 +54,7 @@ public sealed interface Query extends Operation
 	 * Lists primitives in the order of their ids. Answers {@link Result.Primitives}.
 	 *
 	 * @param type the code of a type, or zero for all
-	 * @param paged whether the answer may end early. Earlier releases ignore it, and list
-	 * all primitives from the first one on
+	 * @param paged whether the answer may end early
 	 * @param after the last primitive of the page before, or null for the first page
 	 */
 	@Kind(9)
@@ -110,15 +109,13 @@ public sealed interface Query extends Operation
 
 	/**
 	 * Counts and summarizes primitives. Answers {@link Result.Inspection}. It changes
-	 * nothing, and so needs no feature level: earlier releases answer that they do not
-	 * know it.
+	 * nothing, and so needs no feature level.
 	 *
 	 * @param filter a part of the names in any case, or the node of the holders
 	 * @param limit how many of each type to summarize
 	 * @param overview whether to leave out the primitives of Atomix itself, and to order
-	 * the others by urgency. Earlier releases ignore it
-	 * @param only the one primitive to look up instead of searching, or null. Earlier
-	 * releases ignore it, and search with the filter
+	 * the others by urgency
+	 * @param only the one primitive to look up instead of searching, or null
 	 */
 	@Kind(190)
 	record Inspect(String filter, int limit, boolean overview, @Nullable PrimitiveId only) implements Query {
@@ -137,8 +134,7 @@ public sealed interface Query extends Operation
 		}
 
 		/**
-		 * Returns a query for one primitive. The answer of an earlier release also has
-		 * those with a similar name.
+		 * Returns a query for one primitive.
 		 */
 		public static Inspect of(PrimitiveId primitive) {
 			return new Inspect(primitive.name(), MAX_LIMIT, false, primitive);

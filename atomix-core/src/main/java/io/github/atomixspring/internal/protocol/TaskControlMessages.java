@@ -118,7 +118,7 @@ public final class TaskControlMessages {
 	/**
 	 * Finds the task that has a key. Answers {@link TaskMessages.Listing}.
 	 *
-	 * @param id the id to find instead, or zero. Earlier releases ignore it
+	 * @param id the id to find instead, or zero
 	 */
 	@Kind(223)
 	public record Find(PrimitiveId target, String key, long id) implements Query {
