@@ -30,9 +30,9 @@ import io.github.atomixspring.internal.member.ClusterProbe;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
+import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.net.tls.KeyRole;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.ClientTransport;
 import io.github.atomixspring.internal.registry.RegistryConnector;
 import io.github.atomixspring.internal.registry.Startup;
@@ -92,7 +92,7 @@ public final class AtomixClient extends AbstractNode {
 			@Nullable TlsConfig tls) {
 		super(IntStream.range(0, config.partitions())
 			.mapToObj((partition) -> new SessionClient(config,
-					new ClientConnector(Transports.links(config.node(), partition, tls), members, preferred, clusterId,
+					new ClientConnector(new Links(config.node(), partition, tls), members, preferred, clusterId,
 							config.scheduler().random()),
 					null))
 			.toList());
@@ -252,7 +252,7 @@ public final class AtomixClient extends AbstractNode {
 				checkRegistry(false, this.preferredMembers);
 				Scheduler scheduler = Scheduler.system(node);
 				ClientTransport transport = new ClientTransport(found, clusterName(), node, configured,
-						(tls) -> Transports.links(node, 0, tls), scheduler);
+						(tls) -> new Links(node, 0, tls), scheduler);
 				return configure(new AtomixClient(session(node, scheduler),
 						new RegistryConnector(found.toString(), () -> AsyncStore.of(found, "registry", node, scheduler),
 								clusterName(), node, transport, scheduler),

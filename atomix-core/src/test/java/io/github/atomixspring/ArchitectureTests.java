@@ -46,7 +46,6 @@ import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.RatisVersionCheck;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.patch.RatisInternals;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
@@ -54,8 +53,6 @@ import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -118,7 +115,6 @@ class ArchitectureTests {
 			.layer("root")
 			.definedBy(BASE)
 			.ensureAllClassesAreContainedInArchitecture()
-			.ignoreDependency(resideInAPackage(BASE), equivalentTo(Transports.class))
 			.ignoreDependency(NodeBuilder.class, RatisVersionCheck.class)
 			.whereLayer("root")
 			.mayNotBeAccessedByAnyLayer()
@@ -158,8 +154,7 @@ class ArchitectureTests {
 			.and()
 			.resideOutsideOfPackages(INTERNAL + ".member", INTERNAL + ".registry", INTERNAL + ".archive")
 			.should()
-			.dependOnClassesThat(
-					resideInAnyPackage(parts).and(not(belongToAnyOf(Transports.class, RatisVersionCheck.class))))
+			.dependOnClassesThat(resideInAnyPackage(parts).and(not(belongToAnyOf(RatisVersionCheck.class))))
 			.check(CLASSES);
 	}
 

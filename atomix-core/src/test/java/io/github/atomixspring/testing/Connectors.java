@@ -23,7 +23,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
-import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.net.session.Links;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +38,7 @@ public final class Connectors {
 	 * Creates a connector to the first partition, which prefers no member.
 	 */
 	public static ClientConnector client(String node, List<Member> members, @Nullable TlsConfig tls) {
-		return new ClientConnector(Transports.links(node, 0, tls), members, List.of(), new KnownClusterId(),
-				new Random());
+		return new ClientConnector(new Links(node, 0, tls), members, List.of(), new KnownClusterId(), new Random());
 	}
 
 }

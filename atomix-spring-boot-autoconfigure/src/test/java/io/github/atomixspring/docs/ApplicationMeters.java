@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheMetricsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
@@ -38,13 +37,13 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -72,7 +71,7 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 		AtomicReference<ApplicationMeters> result = new AtomicReference<>();
 		ObservationRegistry observations = ObservationRegistry.create();
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class, AtomixAutoConfiguration.class,
+			.withConfiguration(NodeAutoConfigurations.with(MetricsAutoConfiguration.class,
 					AtomixMetricsAutoConfiguration.class, AtomixElectionMetricsAutoConfiguration.class,
 					AtomixJobsAutoConfiguration.class, AtomixTasksAutoConfiguration.class,
 					AtomixOutboxAutoConfiguration.class, AtomixLimitsAutoConfiguration.class,

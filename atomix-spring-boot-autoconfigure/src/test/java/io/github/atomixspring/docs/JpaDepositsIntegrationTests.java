@@ -30,12 +30,12 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import io.github.atomixspring.spring.testing.WithNode;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -159,10 +159,10 @@ class JpaDepositsIntegrationTests {
 	 * Has the beans of Spring Boot's JPA starter, which would start Hibernate in all
 	 * tests of this module.
 	 */
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-			AtomixFencingAutoConfiguration.class, DataSourceAutoConfiguration.class,
-			TomcatServletWebServerAutoConfiguration.class, DispatcherServletAutoConfiguration.class,
-			WebMvcAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration({ AtomixJdbcRegistryAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
+			DataSourceAutoConfiguration.class, TomcatServletWebServerAutoConfiguration.class,
+			DispatcherServletAutoConfiguration.class, WebMvcAutoConfiguration.class })
 	@EnableTransactionManagement
 	@Import({ Accounts.class, Deposits.class })
 	public static class Application {

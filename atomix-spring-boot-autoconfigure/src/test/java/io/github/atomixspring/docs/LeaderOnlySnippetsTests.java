@@ -30,7 +30,6 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -44,13 +43,13 @@ import io.github.atomixspring.spring.election.LeadershipLostException;
 import io.github.atomixspring.spring.election.NotLeaderException;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -78,8 +77,7 @@ class LeaderOnlySnippetsTests {
 
 	@BeforeEach
 	void prepare() {
-		this.contextRunner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		this.contextRunner = new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("spring.application.name=shop", "region=eu",
 					"atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + SingleMember.freePort())

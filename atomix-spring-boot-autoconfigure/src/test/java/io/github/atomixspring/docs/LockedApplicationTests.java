@@ -26,18 +26,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.AliasFor;
@@ -59,8 +58,7 @@ class LockedApplicationTests {
 
 	@BeforeEach
 	void prepare() {
-		this.contextRunner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		this.contextRunner = new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("region=eu", "atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + SingleMember.freePort())
 			.withBean(Ledger.class, Ledger::new);

@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -41,11 +40,11 @@ import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import io.github.atomixspring.spring.messaging.TaskListenerOptions;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -68,8 +67,7 @@ class MessagingApplicationTests {
 
 	@BeforeEach
 	void prepare() {
-		this.contextRunner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		this.contextRunner = new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("region=eu", "atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + SingleMember.freePort());
 	}

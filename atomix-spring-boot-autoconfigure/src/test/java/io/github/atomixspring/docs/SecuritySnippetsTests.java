@@ -33,19 +33,18 @@ import javax.net.ssl.TrustManagerFactory;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.TestKeyStores;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -113,8 +112,7 @@ class SecuritySnippetsTests {
 	}
 
 	private ApplicationContextRunner application(String yaml) {
-		return new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with(SslAutoConfiguration.class))
 			.withPropertyValues("PASSWORD=" + TestKeyStores.PASSWORD, "spring.ssl.bundle.watch.file.quiet-period=100ms",
 					"atomix.storage.directory=" + this.directory.resolve("data"))
 			.withInitializer((context) -> {

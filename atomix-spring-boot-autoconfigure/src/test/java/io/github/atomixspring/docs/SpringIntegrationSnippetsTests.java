@@ -26,17 +26,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.spring.integration.AtomixLeaderInitiator;
 import io.github.atomixspring.spring.integration.AtomixLock;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -74,9 +73,8 @@ class SpringIntegrationSnippetsTests {
 		Billing billing = new Billing();
 		Archive archive = new Archive();
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixIntegrationAutoConfiguration.class,
-							IntegrationAutoConfiguration.class, TaskSchedulingAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixIntegrationAutoConfiguration.class,
+					IntegrationAutoConfiguration.class, TaskSchedulingAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory.resolve("data"),
 					"atomix.node.address=127.0.0.1:" + SingleMember.freePort(), "atomix.leader.elections=billing")
 			.withBean(Work.class, () -> new Work(inbox, billing, archive))

@@ -17,7 +17,6 @@
 package io.github.atomixspring.docs
 
 import io.github.atomixspring.Atomix
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration
 import io.github.atomixspring.lock.LockLostException
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit
 import io.github.atomixspring.spring.annotation.LeaderOnly
@@ -28,6 +27,7 @@ import io.github.atomixspring.spring.election.LeaderElections
 import io.github.atomixspring.spring.election.Leadership
 import io.github.atomixspring.spring.election.LeadershipLostException
 import io.github.atomixspring.spring.lock.HeldLock
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations
 import io.github.atomixspring.testing.FreePorts
 import java.io.File
 import java.nio.file.Files
@@ -71,7 +71,7 @@ class SuspendingFunctionsTests {
 	private val context = AnnotationConfigApplicationContext().apply {
 		TestPropertyValues.of("atomix.storage.directory=$directory", "atomix.node.id=n1",
 			"atomix.cluster.members=n1=127.0.0.1:${FreePorts.find()}").applyTo(this)
-		register(AtomixAutoConfiguration::class.java, Orders::class.java)
+		register(*NodeAutoConfigurations.classesWith(Orders::class.java))
 		refresh()
 	}
 

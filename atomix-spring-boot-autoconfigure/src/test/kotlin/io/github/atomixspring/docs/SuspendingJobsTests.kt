@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.docs
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration
 import io.github.atomixspring.spring.annotation.Locked
 import io.github.atomixspring.spring.lock.HeldLock
@@ -26,6 +25,7 @@ import io.github.atomixspring.spring.schedule.JobExecution
 import io.github.atomixspring.spring.schedule.JobOutcome
 import io.github.atomixspring.spring.schedule.JobRun
 import io.github.atomixspring.spring.schedule.NoSuchJobException
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations
 import io.github.atomixspring.testing.FreePorts
 import java.io.IOException
 import java.nio.file.Files
@@ -56,8 +56,8 @@ class SuspendingJobsTests {
 	private val context = AnnotationConfigApplicationContext().apply {
 		TestPropertyValues.of("atomix.storage.directory=$directory", "atomix.node.id=n1",
 			"atomix.cluster.members=n1=127.0.0.1:${FreePorts.find()}").applyTo(this)
-		register(AtomixAutoConfiguration::class.java, AtomixJobsAutoConfiguration::class.java, Reports::class.java,
-			GuardedReports::class.java)
+		register(*NodeAutoConfigurations.classesWith(AtomixJobsAutoConfiguration::class.java, Reports::class.java,
+			GuardedReports::class.java))
 		refresh()
 	}
 

@@ -17,7 +17,6 @@
 package io.github.atomixspring.docs
 
 import io.github.atomixspring.Atomix
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration
 import io.github.atomixspring.messaging.Task
 import io.github.atomixspring.messaging.TaskState
 import io.github.atomixspring.spring.annotation.Locked
@@ -25,6 +24,7 @@ import io.github.atomixspring.spring.annotation.Otherwise
 import io.github.atomixspring.spring.annotation.TaskListener
 import io.github.atomixspring.spring.annotation.TopicListener
 import io.github.atomixspring.spring.messaging.MessageListeners
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations
 import io.github.atomixspring.testing.FreePorts
 import java.io.IOException
 import java.nio.file.Files
@@ -51,7 +51,7 @@ class SuspendingListenersTests {
 	private val context = AnnotationConfigApplicationContext().apply {
 		TestPropertyValues.of("atomix.storage.directory=$directory", "atomix.node.id=n1",
 			"atomix.cluster.members=n1=127.0.0.1:${FreePorts.find()}").applyTo(this)
-		register(AtomixAutoConfiguration::class.java, Mails::class.java, Orders::class.java)
+		register(*NodeAutoConfigurations.classesWith(Mails::class.java, Orders::class.java))
 		refresh()
 	}
 

@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
@@ -136,7 +135,7 @@ public final class ClusterProbe {
 			this.clientTls = current;
 		}
 		if (this.running && this.client == null) {
-			this.client = Transports.reports(this.node, current, this.scheduler);
+			this.client = NodeClient.forReports(this.node, current, this.scheduler);
 		}
 		return this.client;
 	}

@@ -41,10 +41,10 @@ import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.Connector;
+import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.HeapProbe;
@@ -337,7 +337,7 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Connector connector(int partition) {
 		return new ReplicaConnector(engine(partition), () -> membership().flatMap(Membership::leaderFinder),
-				Transports.links(this.config.self().id(), partition, this.config.tls()), this::ownProblem);
+				new Links(this.config.self().id(), partition, this.config.tls()), this::ownProblem);
 	}
 
 	private @Nullable ProblemKind ownProblem() {

@@ -38,7 +38,6 @@ import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.FileMonitor;
 import io.github.atomixspring.internal.ratis.PartitionDivisions;
 import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.VoteGuard;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
@@ -130,7 +129,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		// All other parts depend on these.
 		this.storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
 				config.partitions(), config.scheduler()::randomUuid);
-		this.client = Transports.calls(config.self().id(), config.tls(), config.scheduler());
+		this.client = NodeClient.ofMember(config.self().id(), config.tls(), config.scheduler());
 		this.memberList = new MemberList(config, this.storage);
 		this.view = new MemberView(config, engines, this.storage, this.memberList, this.client, headroom);
 		MemberContext context = new MemberContext(config, engines, this.storage, this.memberList, this.client,

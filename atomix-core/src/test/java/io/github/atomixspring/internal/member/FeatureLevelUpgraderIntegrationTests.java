@@ -39,7 +39,6 @@ import io.github.atomixspring.internal.net.calls.JoinRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.TestEngines;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.testing.FreePorts;
@@ -203,7 +202,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	@Test
 	void requestsInANewerProtocolAreRefusedWithBothVersions() {
 		String clusterId = Objects.requireNonNull(leader().status().clusterId());
-		try (NodeClient client = Transports.calls("n9", null, Scheduler.system("n9"))) {
+		try (NodeClient client = NodeClient.ofMember("n9", null, Scheduler.system("n9"))) {
 			JoinReply join = client
 				.join(this.members.get(0), new JoinRequest(2, "aging", clusterId, "n9", "n9@1", 0, 0, null))
 				.join();

@@ -49,7 +49,6 @@ import io.github.atomixspring.internal.net.RecordingHandler;
 import io.github.atomixspring.internal.net.calls.CallFailedException;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
@@ -199,7 +198,7 @@ class HostileInputIntegrationTests {
 	}
 
 	private static void call(PeerMethod method, byte[] content) {
-		try (NodeClient client = Transports.calls("caller", null, Scheduler.system("test"))) {
+		try (NodeClient client = NodeClient.ofMember("caller", null, Scheduler.system("test"))) {
 			assertThat(catchThrowable(client.elect(MEMBER.address(), method, content, TestCluster.TIMEOUT)::join)
 				.getCause()).isInstanceOfSatisfying(CallFailedException.class,
 						(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.INVALID_ARGUMENT));

@@ -27,7 +27,6 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +54,7 @@ class NodeClientIntegrationTests {
 			Member member = cluster.members().get(0);
 			DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, "test",
 					cluster.status("n1").clusterId(), "n1", List.of(member.toString()));
-			NodeClient held = Transports.calls("held", null, Scheduler.system("held"));
+			NodeClient held = NodeClient.ofMember("held", null, Scheduler.system("held"));
 			clients.add(held);
 			CompletableFuture<Void> answer = new CompletableFuture<>();
 			// Not here: an answer that has come already is taken by the one who asks.
@@ -67,7 +66,7 @@ class NodeClientIntegrationTests {
 			waits.await();
 			// More than there are threads to share.
 			for (int i = 0; i < 4 * Runtime.getRuntime().availableProcessors(); i++) {
-				NodeClient other = Transports.calls("other" + i, null, Scheduler.system("other" + i));
+				NodeClient other = NodeClient.ofMember("other" + i, null, Scheduler.system("other" + i));
 				clients.add(other);
 				other.describe(member, request, TIMEOUT).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}

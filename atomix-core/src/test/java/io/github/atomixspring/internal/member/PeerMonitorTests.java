@@ -37,7 +37,6 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.OldGenerationProbe;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -91,7 +90,7 @@ class PeerMonitorTests {
 			.withScheduler(this.time.newProcess("a"))
 			.build();
 		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1, UUID::randomUUID);
-		this.client = Transports.calls("a", null, Scheduler.system("a"));
+		this.client = NodeClient.ofMember("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
 				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0, () -> 0));

@@ -35,7 +35,6 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
@@ -117,7 +116,7 @@ class ReplacementIntegrationTests {
 	@Test
 	void requestsToAnotherIncarnationAreRefused() throws IOException {
 		try (TestCluster cluster = TestMembers.counting(1).build().start();
-				NodeClient client = Transports.calls("n2", null, Scheduler.system("n2"))) {
+				NodeClient client = NodeClient.ofMember("n2", null, Scheduler.system("n2"))) {
 			cluster.awaitLeader();
 			RaftServer.Division division = TestMembers.division(cluster.member("n1"));
 			Function<String, CompletableFuture<byte[]>> vote = (receiver) -> client.elect(

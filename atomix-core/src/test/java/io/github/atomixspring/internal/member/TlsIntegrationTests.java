@@ -56,7 +56,6 @@ import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -443,7 +442,7 @@ class TlsIntegrationTests {
 	 * Calls a method with bytes that no method understands, and returns why that fails.
 	 */
 	private static Throwable call(Member member, PeerMethod method, @Nullable TlsConfig tls) {
-		try (NodeClient client = Transports.calls("caller", tls, Scheduler.system("test"))) {
+		try (NodeClient client = NodeClient.ofMember("caller", tls, Scheduler.system("test"))) {
 			return catchThrowable(
 					client.elect(member.address(), method, new byte[] { (byte) 0xff }, TestCluster.TIMEOUT)::join)
 				.getCause();

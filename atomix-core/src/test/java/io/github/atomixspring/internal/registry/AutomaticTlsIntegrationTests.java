@@ -33,7 +33,6 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.tls.KeyRole;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryOptions;
@@ -140,7 +139,7 @@ class AutomaticTlsIntegrationTests {
 		Scheduler scheduler = Scheduler.system("client");
 		AutomaticTls tls = new AutomaticTls(this.registry, "atomix", "client", KeyRole.CLIENT, scheduler);
 		tls.start().join();
-		try (NodeClient client = Transports.calls("client", tls.config(), scheduler)) {
+		try (NodeClient client = NodeClient.ofMember("client", tls.config(), scheduler)) {
 			Fleet.eventually(
 					() -> assertThatException().isThrownBy(() -> client.term(address.address(), "group", "a").join())
 						.withMessageContaining("of a member"));

@@ -27,6 +27,7 @@ import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -76,9 +77,13 @@ public final class CacheCodecs {
 
 	/**
 	 * Creates an instance.
-	 * @param beans the codecs and Jackson modules of the application
+	 * @param beans has the codecs and Jackson modules of the application
 	 */
-	public CacheCodecs(BeanCodecs beans) {
+	public CacheCodecs(BeanFactory beans) {
+		this(new BeanCodecs(beans));
+	}
+
+	private CacheCodecs(BeanCodecs beans) {
 		this(beans, beans::jsonCodecs);
 	}
 

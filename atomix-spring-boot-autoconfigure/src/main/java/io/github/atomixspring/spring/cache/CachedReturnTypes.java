@@ -82,7 +82,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	 */
 	public CachedReturnTypes(ConfigurableListableBeanFactory beanFactory) {
 		this.beanFactory = beanFactory;
-		this.codecs = new CacheCodecs(new BeanCodecs(beanFactory));
+		this.codecs = new CacheCodecs(beanFactory);
 	}
 
 	@Override

@@ -41,6 +41,7 @@ import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Primitive;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.sync.DistributedCountDownLatch;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
@@ -52,7 +53,6 @@ import io.github.atomixspring.value.DistributedValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,7 +79,7 @@ class AllPrimitivesTests {
 
 	@Test
 	void injectedPrimitivesWork() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + FreePorts.find(), "atomix.semaphores.semaphore.permits=2",
 					"atomix.count-down-latches.latch.count=1", "atomix.cyclic-barriers.barrier.parties=1",

@@ -39,6 +39,7 @@ import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,8 +82,7 @@ class AtomixAutoConfigurationTests {
 
 	@BeforeEach
 	void prepare() {
-		this.contextRunner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		this.contextRunner = new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + FreePorts.find());
 	}
@@ -236,7 +236,7 @@ class AtomixAutoConfigurationTests {
 			.withUserConfiguration(Prices.class)
 			.run((replica) -> {
 				replica.getBean(Prices.class).map().put("tea", 3);
-				new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+				new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 					.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + port,
 							"spring.application.name=shop")
 					.withUserConfiguration(Prices.class)
@@ -288,7 +288,7 @@ class AtomixAutoConfigurationTests {
 			.run((context) -> {
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
 				assertThat(replica.status().cluster()).isEqualTo("platform");
-				new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+				new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 					.withPropertyValues("atomix.mode=client")
 					.withBean(AtomixConnectionDetails.class, () -> details)
 					.run((client) -> {

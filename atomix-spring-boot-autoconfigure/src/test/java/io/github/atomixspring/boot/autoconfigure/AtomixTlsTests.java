@@ -26,6 +26,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.AbstractStringAssert;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -92,7 +92,7 @@ class AtomixTlsTests {
 	}
 
 	private ApplicationContextRunner runner() {
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withBean(SslBundles.class, () -> this.bundles)
 			.withPropertyValues("atomix.session.operation-timeout=" + TIMEOUT);
 	}

@@ -36,6 +36,7 @@ import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,6 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -66,7 +66,7 @@ class BackgroundStartTests {
 	private final HeldRegistry registry = new HeldRegistry();
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with())
 		.withBean(ClusterRegistry.class, () -> this.registry)
 		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix",
 				"atomix.persistence.enabled=false");
@@ -166,7 +166,7 @@ class BackgroundStartTests {
 				node.set(context.getBean(Atomix.class));
 				return "created";
 			});
-			context.register(AtomixAutoConfiguration.class);
+			context.register(NodeAutoConfigurations.classesWith());
 			context.refresh();
 			shutdown.get().join();
 			assertThat(node.get().isRunning()).isFalse();

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.testing.BrokenException;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -64,7 +64,7 @@ class BrokenExceptionsTests {
 			"getCause-error", "getStackTrace-checked", "getStackTrace-error");
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class))
 		.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + cluster.port())
 		.withUserConfiguration(Failing.class);
 

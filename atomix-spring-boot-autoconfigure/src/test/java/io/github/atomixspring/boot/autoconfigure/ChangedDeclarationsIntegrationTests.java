@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.sync.DistributedCountDownLatch;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
@@ -120,7 +121,7 @@ class ChangedDeclarationsIntegrationTests {
 	private ApplicationContextRunner runner() {
 		// The member has to outlive each deployment.
 		willDoNothing().given(this.node).stop();
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.leader.campaign=false")
 			.withBean("atomix", Atomix.class, () -> this.node, (definition) -> definition.setDestroyMethodName(""));
 	}

@@ -34,6 +34,7 @@ import io.github.atomixspring.spring.messaging.ListenerContainer;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AutoClose;
@@ -52,7 +53,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -95,8 +95,8 @@ class CircularReferencesTests {
 
 	private static ApplicationContextRunner application(Class<?>... beans) {
 		return new ApplicationContextRunner().withAllowCircularReferences(true)
-			.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, AtomixAutoConfiguration.class,
-					AtomixJobsAutoConfiguration.class))
+			.withConfiguration(
+					NodeAutoConfigurations.with(AopAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + cluster.port())
 			.withUserConfiguration(Transactions.class)
 			.withUserConfiguration(beans);

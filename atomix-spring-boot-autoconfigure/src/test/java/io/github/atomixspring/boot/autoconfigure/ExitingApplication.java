@@ -20,12 +20,12 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -37,7 +37,7 @@ import org.springframework.context.annotation.Import;
  * {@code exit} says in which.
  */
 @Configuration(proxyBeanMethods = false)
-@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+@WithNode
 @Import(ExitingApplication.Job.class)
 public class ExitingApplication {
 

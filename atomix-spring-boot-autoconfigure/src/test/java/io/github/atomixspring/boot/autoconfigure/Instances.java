@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.Banner;
@@ -149,9 +150,9 @@ final class Instances implements AutoCloseable {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@WithNode
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
-			AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-			AtomixJobsAutoConfiguration.class })
+			AtomixJdbcRegistryAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
 	static class Application {
 
 	}

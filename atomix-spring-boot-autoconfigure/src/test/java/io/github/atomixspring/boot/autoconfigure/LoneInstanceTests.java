@@ -27,6 +27,7 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConf
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -155,7 +156,7 @@ class LoneInstanceTests {
 	}
 
 	private static ApplicationContextRunner runner(Launch launch) {
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withInitializer(as(launch))
 			.withPropertyValues("atomix.raft.election-timeout=100ms");
 	}

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
@@ -93,7 +93,7 @@ class MemberListTests {
 					"cluster.members=a=localhost:${PORT} | ${PORT}", "cluster.members=a=${HOST} | ${HOST}",
 					"cluster.listeners={{ peers }} | {{ peers }}", "cluster.members=a=${HOST}:1 | ${HOST}" })
 	void unresolvedPlaceholderIsNamed(String setting, String placeholder) {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix." + setting, "atomix.mode=client")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("placeholder '" + placeholder + "'"));

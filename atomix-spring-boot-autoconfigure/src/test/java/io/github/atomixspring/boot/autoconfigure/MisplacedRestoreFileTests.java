@@ -21,11 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +52,7 @@ class MisplacedRestoreFileTests {
 
 	private void assertRefuses(ApplicationContextRunner runner) throws IOException {
 		Path file = Files.createFile(this.directory.resolve("atomix.restore"));
-		runner.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		runner.withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.storage.directory=" + this.directory)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -42,6 +42,7 @@ import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.transaction.TransactionService;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -247,8 +248,8 @@ class NeighborsTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableCaching
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
-			AtomixLocalCacheAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration({ AtomixCacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
 	@Import({ Tracing.class, PriceService.class })
 	static class OnlyCaches {
 

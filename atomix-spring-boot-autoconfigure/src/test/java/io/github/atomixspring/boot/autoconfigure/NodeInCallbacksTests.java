@@ -28,6 +28,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -70,7 +70,7 @@ class NodeInCallbacksTests {
 	}
 
 	private ApplicationContextRunner configured(ApplicationContextRunner runner) {
-		return runner.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return runner.withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.node.id=" + ID, "atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.withBean(Calls.class, () -> new Calls(this.calls));

@@ -30,6 +30,7 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfigurat
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;
 import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.value.DistributedLong;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -116,7 +116,7 @@ class OwnClusterTests {
 	private ApplicationContextRunner application(String yaml) throws IOException {
 		Path file = Files.writeString(this.directory.resolve("application.yaml"), yaml);
 		return new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, DataSourceAutoConfiguration.class,
+			.withConfiguration(NodeAutoConfigurations.with(DataSourceAutoConfiguration.class,
 					AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class))
 			.withInitializer(new ConfigDataApplicationContextInitializer())
 			.withPropertyValues("spring.config.location=" + file.toUri(), "spring.datasource.url=" + this.url,

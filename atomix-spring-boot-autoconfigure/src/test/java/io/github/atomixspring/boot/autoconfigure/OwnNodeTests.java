@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.actuate.AtomixInfoContributor;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.metrics.ElectionMetrics;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
@@ -64,7 +65,7 @@ class OwnNodeTests {
 	@Test
 	void nodeBesideTheOneThatIsSwitchedOffHasItsActuators() {
 		assertHasActuators(this.contextRunner.withConfiguration(AutoConfigurations.of(OTHERS))
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.enabled=false"));
 	}
 

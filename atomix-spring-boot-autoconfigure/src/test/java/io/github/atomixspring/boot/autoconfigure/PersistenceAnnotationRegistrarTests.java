@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -27,7 +28,6 @@ import jakarta.persistence.PersistenceContextType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +43,7 @@ class PersistenceAnnotationRegistrarTests {
 
 	@Test
 	void beansWithMapsAndSetsStartWithoutACluster() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=127.0.0.1:" + FreePorts.find(),
 					"atomix.session.operation-timeout=100ms", "atomix.maps.declared.value-type=java.lang.String")
 			.withUserConfiguration(Flags.class, Shop.class)

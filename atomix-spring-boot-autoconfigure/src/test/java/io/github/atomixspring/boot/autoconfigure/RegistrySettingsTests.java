@@ -30,6 +30,7 @@ import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -56,7 +56,7 @@ class RegistrySettingsTests {
 	private final MemoryRegistry registry = new MemoryRegistry();
 
 	private final ApplicationContextRunner plain = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with())
 		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.raft.election-timeout=200ms");
 
 	private final ApplicationContextRunner withBean = this.plain.withBean(ClusterRegistry.class, () -> this.registry)

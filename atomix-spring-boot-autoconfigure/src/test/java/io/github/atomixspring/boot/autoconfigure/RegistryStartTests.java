@@ -31,6 +31,7 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConf
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
@@ -170,8 +171,8 @@ class RegistryStartTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-			DataSourceAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration({ AtomixJdbcRegistryAutoConfiguration.class, DataSourceAutoConfiguration.class })
 	static class Application {
 
 	}

@@ -24,6 +24,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -48,8 +48,8 @@ import static org.awaitility.Awaitility.await;
 @Tag("full-length")
 class ScheduledBackupPropertiesTests {
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(
-			AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class));
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(NodeAutoConfigurations.with(AtomixHealthContributorAutoConfiguration.class));
 
 	@Test
 	void failureShowsAsAWarningUntilABackupIsWritten(@TempDir Path directory) throws Exception {

@@ -18,9 +18,9 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.mockito.AdditionalAnswers;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -53,7 +53,7 @@ public final class SharedNode {
 	 * Returns a runner whose contexts neither start nor stop the given node.
 	 */
 	public static ApplicationContextRunner contextRunner(Atomix node) {
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withInitializer(initializer(node));
 	}
 

@@ -48,6 +48,7 @@ import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.spring.schedule.WorkTransfer;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
@@ -77,9 +78,9 @@ import static org.awaitility.Awaitility.await;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableCaching
-@ImportAutoConfiguration({ AopAutoConfiguration.class, AtomixAutoConfiguration.class,
-		AtomixCacheAutoConfiguration.class, AtomixJobsAutoConfiguration.class, AtomixTasksAutoConfiguration.class,
-		AtomixOutboxAutoConfiguration.class })
+@WithNode
+@ImportAutoConfiguration({ AopAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
+		AtomixJobsAutoConfiguration.class, AtomixTasksAutoConfiguration.class, AtomixOutboxAutoConfiguration.class })
 @Import({ SmallHeapApplication.Shop.class, SmallHeapApplication.Steps.class })
 public class SmallHeapApplication {
 

@@ -34,6 +34,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.AbstractStringAssert;
@@ -376,19 +377,21 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class Application {
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ SslAutoConfiguration.class, AtomixAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(SslAutoConfiguration.class)
 	static class WithSslBundles {
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(CacheAutoConfiguration.class)
 	@EnableCaching
 	static class WithCaches {
 
@@ -400,7 +403,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WrongLeaderOnly {
 
 		@LeaderOnly("main")
@@ -411,7 +414,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WrongLocked {
 
 		@Locked("order-#{#ids}")
@@ -421,7 +424,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WrongListener {
 
 		@OnLeadershipGranted("main")
@@ -431,7 +434,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WrongTaskListener {
 
 		@TaskListener(queue = "mails", acknowledgement = Acknowledgement.EXPLICIT)
@@ -441,7 +444,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WrongPrimitive {
 
 		@Bean
@@ -452,7 +455,7 @@ class StartFailureTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WithoutPermits {
 
 		@Bean

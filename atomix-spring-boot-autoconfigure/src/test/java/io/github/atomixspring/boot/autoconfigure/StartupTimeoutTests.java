@@ -32,6 +32,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -197,7 +197,7 @@ class StartupTimeoutTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class Application {
 
 		@Bean
@@ -208,7 +208,7 @@ class StartupTimeoutTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WithRunner {
 
 		@Bean
@@ -219,7 +219,7 @@ class StartupTimeoutTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WithInitialization {
 
 		@Bean
@@ -230,7 +230,7 @@ class StartupTimeoutTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class Broken {
 
 		@Bean

@@ -26,11 +26,11 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.election.FakeElection;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.transaction.TransactionService;
 import org.mockito.Answers;
 import org.mockito.invocation.InvocationOnMock;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -90,7 +90,7 @@ public final class TestAtomix {
 	 * Returns a runner of contexts with the auto-configuration and this node.
 	 */
 	public ApplicationContextRunner contextRunner() {
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withInitializer((context) -> register(context));
 	}
 

@@ -31,6 +31,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.jdbc.RegistryPool;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,7 +86,7 @@ class ThreadInheritanceTests {
 		ClassLoader loader = new ClassLoader(getClass().getClassLoader()) {
 		};
 		new ApplicationContextRunner().withClassLoader(loader)
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("spring.threads.virtual.enabled=" + virtual,
 					"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find(),
 					"atomix.storage.directory=" + this.directory)

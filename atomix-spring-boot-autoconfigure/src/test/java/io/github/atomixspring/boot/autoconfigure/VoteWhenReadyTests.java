@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.spring.node.ApplicationReadiness;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -215,7 +216,8 @@ class VoteWhenReadyTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixHealthContributorAutoConfiguration.class)
 	static class Application {
 
 	}

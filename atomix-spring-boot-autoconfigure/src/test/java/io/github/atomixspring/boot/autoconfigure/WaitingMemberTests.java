@@ -26,13 +26,13 @@ import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -54,8 +54,8 @@ class WaitingMemberTests {
 	@Test
 	void namesTheMissingMembersAndNothingWarns(@TempDir Path directory, CapturedOutput output) {
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
-					AtomixCacheAutoConfiguration.class))
+			.withConfiguration(
+					NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class, AtomixCacheAutoConfiguration.class))
 			.withUserConfiguration(Work.class)
 			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a",
 					"atomix.cache.enabled=true", "atomix.session.operation-timeout=500ms",

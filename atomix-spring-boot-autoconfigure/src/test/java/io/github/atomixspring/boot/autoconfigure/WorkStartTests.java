@@ -48,6 +48,7 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobInfo;
 import io.github.atomixspring.spring.schedule.JobSchedule;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -360,7 +361,8 @@ class WorkStartTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixJobsAutoConfiguration.class)
 	static class Shop {
 
 		private final Set<String> done = ConcurrentHashMap.newKeySet();

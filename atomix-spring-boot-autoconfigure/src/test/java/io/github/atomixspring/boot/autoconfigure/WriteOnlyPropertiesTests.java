@@ -29,13 +29,13 @@ import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,8 +54,7 @@ class WriteOnlyPropertiesTests {
 
 	@Test
 	void eachCarrierRefusesIt() {
-		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.withBean("shop", Shop.class)

@@ -20,14 +20,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,8 +42,7 @@ class UnansweredWaitTests {
 	@Test
 	void callIsSkippedOrSaysThatTheClusterIsUnavailable() {
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixLimitsAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixLimitsAutoConfiguration.class))
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find(),
 					"atomix.session.operation-timeout=5m")
 			.withBean(Work.class)

@@ -27,9 +27,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -47,8 +47,8 @@ import org.springframework.context.annotation.Import;
  */
 @EnableCaching
 @Import(CachingProcess.Source.class)
-@ImportAutoConfiguration({ AtomixAutoConfiguration.class, CacheAutoConfiguration.class,
-		AtomixLocalCacheAutoConfiguration.class })
+@WithNode
+@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
 public final class CachingProcess {
 
 	private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Random;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
@@ -31,6 +30,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -142,7 +142,8 @@ class StoppedHolderIntegrationTests {
 		return jdbc.queryForObject("SELECT (SELECT COUNT(*) FROM receipt) - amount FROM tally", Integer.class);
 	}
 
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixFencingAutoConfiguration.class)
 	@Import(Tally.class)
 	public static class Worker {
 

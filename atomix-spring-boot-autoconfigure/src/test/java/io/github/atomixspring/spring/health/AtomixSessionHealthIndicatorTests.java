@@ -17,16 +17,15 @@
 package io.github.atomixspring.spring.health;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -78,7 +77,7 @@ class AtomixSessionHealthIndicatorTests {
 	@ValueSource(ints = { 1, 2 })
 	void problemOfAClientNamesTheAddressThatFails(int partitions) {
 		String address = "127.0.0.1:" + FreePorts.find();
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=" + address,
 					"atomix.partitions=" + partitions)
 			.run((context) -> {

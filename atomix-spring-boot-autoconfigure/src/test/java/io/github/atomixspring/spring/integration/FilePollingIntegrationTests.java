@@ -34,11 +34,11 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.TestNodes;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -229,8 +229,9 @@ class FilePollingIntegrationTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixIntegrationAutoConfiguration.class,
-			IntegrationAutoConfiguration.class, TaskSchedulingAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration({ AtomixIntegrationAutoConfiguration.class, IntegrationAutoConfiguration.class,
+			TaskSchedulingAutoConfiguration.class })
 	static class Application {
 
 		@Bean

@@ -26,18 +26,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -111,7 +110,7 @@ class KilledLeaderLimitsIntegrationTests {
 		return Arrays.stream(calls).filter((time) -> time >= from && time < until).count();
 	}
 
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	public static class Caller {
 
 		@RateLimited(name = "calls", limit = 100, maxWait = "1m")

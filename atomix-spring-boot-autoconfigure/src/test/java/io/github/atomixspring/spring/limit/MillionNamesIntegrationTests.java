@@ -29,7 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.map.DistributedMap;
@@ -39,6 +38,7 @@ import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,8 @@ class MillionNamesIntegrationTests {
 		return Long.parseLong(member.send(command).read());
 	}
 
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixJobsAutoConfiguration.class)
 	public static class Shop {
 
 		private static final AtomicLong runs = new AtomicLong();

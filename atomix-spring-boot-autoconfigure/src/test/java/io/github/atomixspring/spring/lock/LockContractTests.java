@@ -31,7 +31,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.lock.DistributedLock;
@@ -42,6 +41,7 @@ import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -428,7 +428,8 @@ class LockContractTests {
 
 	}
 
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixFencingAutoConfiguration.class)
 	static class Application {
 
 	}

@@ -33,13 +33,13 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -309,7 +309,8 @@ class LocksInTransactionsTests {
 
 	}
 
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration(AtomixFencingAutoConfiguration.class)
 	static class Application {
 
 	}

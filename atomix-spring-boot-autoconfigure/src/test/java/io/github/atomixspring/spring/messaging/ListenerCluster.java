@@ -23,11 +23,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.util.FileSystemUtils;
 
@@ -64,7 +63,7 @@ final class ListenerCluster implements AutoCloseable {
 	 * Returns a runner of applications that are clients of the cluster.
 	 */
 	ApplicationContextRunner contextRunner() {
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		return new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + this.port);
 	}
 

@@ -25,11 +25,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +39,6 @@ import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -130,7 +129,7 @@ class ListenerLifecycleTests {
 		String members = "n1=127.0.0.1:" + FreePorts.find() + ",n2=127.0.0.1:" + FreePorts.find() + ",n3=127.0.0.1:"
 				+ FreePorts.find();
 		long begin = System.nanoTime();
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=n1",
 					"atomix.cluster.members=" + members, "atomix.session.operation-timeout=4m")
 			.withUserConfiguration(Recorder.class)

@@ -25,11 +25,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -140,7 +139,7 @@ class ListenersIntegrationTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class Application {
 
 		private final List<Integer> events = new CopyOnWriteArrayList<>();

@@ -22,13 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
@@ -144,7 +144,7 @@ class AdvisedHandlersTests {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		context.getBeanFactory().registerSingleton("atomix", cluster.client(node));
 		context.register(beans);
-		context.register(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class);
+		context.register(NodeAutoConfigurations.classesWith(AtomixJobsAutoConfiguration.class));
 		context.refresh();
 		this.contexts.add(context);
 		return context.getBean(ClusterJobs.class);

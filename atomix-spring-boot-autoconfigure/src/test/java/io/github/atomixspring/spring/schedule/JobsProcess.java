@@ -22,10 +22,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
@@ -39,8 +39,9 @@ import org.springframework.context.ConfigurableApplicationContext;
  * The smallest application with jobs and a JDBC registry. Each run adds a line to the
  * file that the property {@code runs} names. The process ends with its first command.
  */
+@WithNode
 @ImportAutoConfiguration({ DataSourceAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-		AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
+		AtomixJobsAutoConfiguration.class })
 public class JobsProcess {
 
 	static final int INTERVAL_SECONDS = 2;

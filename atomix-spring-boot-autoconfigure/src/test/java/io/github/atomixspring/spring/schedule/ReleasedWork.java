@@ -32,7 +32,6 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -42,6 +41,7 @@ import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -147,8 +147,8 @@ public final class ReleasedWork implements AutoCloseable {
 			return jobs;
 		});
 		this.context.registerBean("invoice", Invoice.class, Invoice::new);
-		this.context.register(AtomixAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
-				AtomixJobsAutoConfiguration.class);
+		this.context.register(NodeAutoConfigurations.classesWith(AtomixOutboxAutoConfiguration.class,
+				AtomixJobsAutoConfiguration.class));
 		this.context.refresh();
 		await().atMost(TIMEOUT).until(() -> this.context.getBean(OutboxLifecycle.class).oldest() != null);
 		return this.context.getBean(ClusterJobs.class);

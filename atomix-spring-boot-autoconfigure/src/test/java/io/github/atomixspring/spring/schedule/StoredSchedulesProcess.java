@@ -32,12 +32,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
@@ -52,8 +52,9 @@ import org.springframework.context.annotation.Bean;
  * Each run and each confirmed change adds a line to the file that the property
  * {@code runs} names.
  */
+@WithNode
 @ImportAutoConfiguration({ DataSourceAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-		AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
+		AtomixJobsAutoConfiguration.class })
 public class StoredSchedulesProcess {
 
 	static final int TICKS_PER_SECOND = 20;

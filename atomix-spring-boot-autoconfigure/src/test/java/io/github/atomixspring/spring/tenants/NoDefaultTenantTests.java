@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
@@ -36,6 +35,7 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfigurat
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -68,9 +68,9 @@ class NoDefaultTenantTests {
 
 	private static ApplicationContextRunner application(DataSource dataSource) {
 		return new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class,
-					AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
-					AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixJdbcRegistryAutoConfiguration.class,
+					AtomixOutboxAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
+					AtomixExactlyOnceAutoConfiguration.class))
 			.withBean(DataSource.class, () -> dataSource)
 			.withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(dataSource));
 	}

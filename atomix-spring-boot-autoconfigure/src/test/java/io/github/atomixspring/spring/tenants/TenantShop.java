@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
@@ -37,6 +36,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -47,7 +47,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.CacheManager;
@@ -91,10 +90,11 @@ class TenantShop {
 		context.registerBean(LocalContainerEntityManagerFactoryBean.class, () -> unit);
 		context.register(TenantShop.class);
 		Stream.of(beans).forEach(context::register);
-		context.register(Configurations.getClasses(AutoConfigurations.of(AtomixAutoConfiguration.class,
-				AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
-				AtomixCacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class,
-				AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class)));
+		context
+			.register(Configurations.getClasses(NodeAutoConfigurations.with(AtomixJdbcRegistryAutoConfiguration.class,
+					AtomixOutboxAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
+					AtomixLocalCacheAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
+					AtomixExactlyOnceAutoConfiguration.class)));
 		context.refresh();
 		return context;
 	}

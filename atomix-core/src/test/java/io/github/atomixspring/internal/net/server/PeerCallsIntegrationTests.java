@@ -51,7 +51,6 @@ import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -89,7 +88,7 @@ class PeerCallsIntegrationTests {
 
 	private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-	private final NodeClient client = Transports.calls("n2", null, Scheduler.system("n2"));
+	private final NodeClient client = NodeClient.ofMember("n2", null, Scheduler.system("n2"));
 
 	private volatile CallHandler handler = (method, request) -> CompletableFuture.completedFuture(request);
 

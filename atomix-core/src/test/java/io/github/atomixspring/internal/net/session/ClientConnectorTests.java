@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.testing.Connectors;
 import org.junit.jupiter.api.Test;
 
@@ -149,7 +148,7 @@ class ClientConnectorTests {
 		List<Member> preferred = Stream.of(ids)
 			.map((id) -> members.stream().filter((member) -> member.id().equals(id)).findFirst().orElseThrow())
 			.toList();
-		return new ClientConnector(Transports.links("client", 0, null), members, preferred, new KnownClusterId(),
+		return new ClientConnector(new Links("client", 0, null), members, preferred, new KnownClusterId(),
 				new Random());
 	}
 

@@ -30,7 +30,6 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.calls.CallFailedException;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +151,7 @@ class SecretIntegrationTests {
 	 */
 	private static Throwable call(Member member, @Nullable TlsConfig tls) {
 		byte[] request = { (byte) 0xff };
-		try (NodeClient client = Transports.calls("caller", tls, Scheduler.system("test"))) {
+		try (NodeClient client = NodeClient.ofMember("caller", tls, Scheduler.system("test"))) {
 			return catchThrowable(client.elect(member.address(), PeerMethod.TERM, request, TIMEOUT)::join).getCause();
 		}
 	}

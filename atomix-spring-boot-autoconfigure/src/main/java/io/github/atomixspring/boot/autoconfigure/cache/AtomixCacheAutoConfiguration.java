@@ -84,7 +84,7 @@ public final class AtomixCacheAutoConfiguration {
 		AtomixCacheManager.Builder builder = AtomixCacheManager.builder(atomix)
 			.valueTypes(new CachedReturnTypes(beanFactory));
 		BeanCodecs codecs = new BeanCodecs(beanFactory);
-		new CacheSettings(properties, resourceLoader.getClassLoader(), codecs, new CacheCodecs(codecs))
+		new CacheSettings(properties, resourceLoader.getClassLoader(), codecs, new CacheCodecs(beanFactory))
 			.applyTo(builder);
 		List<String> names = Binder.get(environment)
 			.bind("spring.cache.cache-names", Bindable.listOf(String.class))

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
+import io.github.atomixspring.internal.spring.jdbc.ManagedDataSource;
 import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
@@ -118,7 +119,7 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_SUPPORTS;
 		AbstractPlatformTransactionManager manager = findManager((attribute != null) ? attribute.getQualifier() : null,
 				beginsNone ? null : BeanFactoryAnnotationUtils.getQualifierValue(type));
-		DataSource dataSource = (manager != null) ? FenceDatabase.dataSourceOf(manager) : null;
+		DataSource dataSource = (manager != null) ? ManagedDataSource.of(manager) : null;
 		if (manager == null || dataSource == null) {
 			throw refusal.apply("has no unique transaction manager for JDBC or JPA",
 					"Define one, and name it in @Transactional if there are several");

@@ -31,6 +31,7 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipLostException;
 import io.github.atomixspring.spring.election.NotLeaderException;
+import io.github.atomixspring.spring.fencing.StaleTokenException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,11 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		@Override
 		public Registration bind() {
 			return this.argument.bind();
+		}
+
+		@Override
+		public RuntimeException stale(String message) {
+			return new StaleTokenException(message);
 		}
 
 		@Override

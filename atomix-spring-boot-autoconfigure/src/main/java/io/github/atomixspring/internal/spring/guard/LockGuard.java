@@ -32,6 +32,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -175,6 +176,11 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 		@Override
 		public Registration bind() {
 			return this.argument.bind();
+		}
+
+		@Override
+		public RuntimeException stale(String message) {
+			return new StaleTokenException(message);
 		}
 
 		@Override

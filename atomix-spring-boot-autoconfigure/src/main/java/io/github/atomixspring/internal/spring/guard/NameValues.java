@@ -35,7 +35,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.election.ElectionNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.convert.TypeDescriptor;
@@ -108,7 +107,7 @@ final class NameValues implements TypeConverter {
 		}
 		BigDecimal stripped = decimal.stripTrailingZeros();
 		// A caller can send 1E+999999999, whose zeros would fill the heap.
-		return (stripped.scale() < 0 && stripped.scale() > -ElectionNames.MAX_LENGTH) ? stripped.toPlainString()
+		return (stripped.scale() < 0 && stripped.scale() > -NameTemplate.MAX_LENGTH) ? stripped.toPlainString()
 				: stripped;
 	}
 

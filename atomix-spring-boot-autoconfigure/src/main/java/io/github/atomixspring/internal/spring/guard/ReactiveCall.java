@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
@@ -104,29 +103,29 @@ final class ReactiveCall {
 	/**
 	 * Calls the method.
 	 * @param permit what lets it through
-	 * @param binding binds the permit to the calling thread
 	 * @param coroutine learns when the work ends if it is canceled
 	 * @return what it has returned
 	 */
-	Publisher<Object> proceed(Object permit, Supplier<Registration> binding, CoroutineCompletion coroutine) {
+	Publisher<Object> proceed(Guard.Permit permit, CoroutineCompletion coroutine) {
 		Publisher<Object> result;
 		List<Hold> holds;
+		Object argument = permit.argument();
 		int unrelated = CallerHolds.bound().size();
-		try (Registration bound = binding.get()) {
+		try (Registration bound = permit.bind()) {
 			holds = CallerHolds.bound().stream().skip(unrelated).toList();
 			MethodInvocation call = repeatable();
-			this.method.fill(call, permit);
+			this.method.fill(call, argument);
 			if (isSuspending()) {
-				CoroutineBinding.add(call.getArguments(), binding, coroutine);
+				CoroutineBinding.add(call.getArguments(), permit::bind, coroutine);
 			}
 			result = toPublisher(call.proceed());
 		}
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
-		Class<?> key = permit.getClass();
+		Class<?> key = argument.getClass();
 		UnaryOperator<Context> publish = (context) -> (Libraries.TRANSACTIONS && !holds.isEmpty())
-				? ReactiveHolds.add(context.put(key, permit), holds) : context.put(key, permit);
+				? ReactiveHolds.add(context.put(key, argument), holds, permit::stale) : context.put(key, argument);
 		return (isMultiValue()) ? Flux.from(result).contextWrite(publish) : Mono.from(result).contextWrite(publish);
 	}
 

@@ -17,10 +17,10 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.spring.fencing.StaleTokenException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -37,13 +37,14 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * Reactor and spring-tx are on the class path.
  *
  * @param holds the outermost first
+ * @param stale makes the exception for a hold that is lost
  */
-record ReactiveHolds(List<Hold> holds) implements TransactionSynchronization {
+record ReactiveHolds(List<Hold> holds, Function<String, RuntimeException> stale) implements TransactionSynchronization {
 
-	static Context add(Context context, List<Hold> further) {
+	static Context add(Context context, List<Hold> further, Function<String, RuntimeException> stale) {
 		ReactiveHolds outer = context.getOrDefault(ReactiveHolds.class, null);
 		return context.put(ReactiveHolds.class, new ReactiveHolds(
-				(outer != null) ? Stream.concat(outer.holds.stream(), further.stream()).toList() : further));
+				(outer != null) ? Stream.concat(outer.holds.stream(), further.stream()).toList() : further, stale));
 	}
 
 	/**
@@ -74,7 +75,7 @@ record ReactiveHolds(List<Hold> holds) implements TransactionSynchronization {
 		return Mono.fromRunnable(() -> {
 			for (Hold hold : this.holds) {
 				if (!hold.held().getAsBoolean()) {
-					throw new StaleTokenException(
+					throw this.stale.apply(
 							"The transaction under the " + hold + " is rolled back: this instance no longer holds it");
 				}
 			}

@@ -31,7 +31,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
@@ -59,7 +58,7 @@ public final class TrainingRun {
 
 	private static final String HOST = "127.0.0.1";
 
-	private static final List<Member> STAND_IN = List.of(new Member(NAME, HOST, MemberRules.DEFAULT_PORT));
+	private static final List<Member> STAND_IN = List.of(new Member(NAME, HOST, Member.DEFAULT_PORT));
 
 	private TrainingRun() {
 	}

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
+import io.github.atomixspring.internal.spring.jdbc.ManagedDataSource;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,7 @@ final class RowWriter {
 	 * calling thread still has its connection.
 	 */
 	static boolean isCommitting(DataSource dataSource) {
-		return WorkTransactions.committingManager().map(FenceDatabase::dataSourceOf).orElse(null) == dataSource;
+		return WorkTransactions.committingManager().map(ManagedDataSource::of).orElse(null) == dataSource;
 	}
 
 	/**

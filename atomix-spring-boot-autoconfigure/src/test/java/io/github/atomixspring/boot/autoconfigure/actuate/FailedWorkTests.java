@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.tasks.AtomixTasksAutoConfiguration;
@@ -32,12 +31,12 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -60,9 +59,9 @@ class FailedWorkTests {
 	@Test
 	void failedWorkShowsUntilItRecovers() {
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
-					AtomixTasksAutoConfiguration.class, AtomixEndpointAutoConfiguration.class,
-					AtomixHealthContributorAutoConfiguration.class))
+			.withConfiguration(
+					NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class, AtomixTasksAutoConfiguration.class,
+							AtomixEndpointAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class))
 			.withPropertyValues("atomix.cluster.name=shop", "atomix.persistence.enabled=false",
 					"atomix.registry.host=127.0.0.1", "management.endpoints.web.exposure.include=atomix")
 			.withBean(MemoryRegistry.class)

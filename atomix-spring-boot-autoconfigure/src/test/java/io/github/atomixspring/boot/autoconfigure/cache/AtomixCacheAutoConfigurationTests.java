@@ -24,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
@@ -35,6 +34,7 @@ import io.github.atomixspring.spring.cache.AtomixCache;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheOptions;
 import io.github.atomixspring.spring.testing.Cable;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -300,8 +300,8 @@ class AtomixCacheAutoConfigurationTests {
 			.withBean(Atomix.class, () -> client, (definition) -> definition.setDestroyMethodName(""))
 			.run((context) -> assertThat(context).doesNotHaveBean(CacheManager.class));
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
-					CacheAutoConfiguration.class))
+			.withConfiguration(
+					NodeAutoConfigurations.with(AtomixCacheAutoConfiguration.class, CacheAutoConfiguration.class))
 			.withPropertyValues("atomix.cache.enabled=true", "atomix.enabled=false")
 			.withUserConfiguration(Caching.class)
 			.run((context) -> assertThat(context).hasSingleBean(CaffeineCacheManager.class));

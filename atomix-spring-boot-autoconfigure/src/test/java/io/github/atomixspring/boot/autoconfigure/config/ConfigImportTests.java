@@ -30,13 +30,14 @@ import java.util.stream.Stream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.Cable;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.spring.testing.WithNode;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,7 +51,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -304,8 +304,7 @@ class ConfigImportTests {
 	void importNeedsNoSpringCloud() {
 		map(this.map).put("shop.name", "tea");
 		new ApplicationContextRunner().withClassLoader(new FilteredClassLoader("org.springframework.cloud"))
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixConfigAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixConfigAutoConfiguration.class))
 			.withInitializer(new ConfigDataApplicationContextInitializer())
 			.withPropertyValues("spring.config.import=atomix:" + this.map, "atomix.mode=client", members())
 			.run((context) -> {
@@ -377,8 +376,9 @@ class ConfigImportTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixConfigAutoConfiguration.class,
-			RefreshAutoConfiguration.class, ConfigurationPropertiesRebinderAutoConfiguration.class })
+	@WithNode
+	@ImportAutoConfiguration({ AtomixConfigAutoConfiguration.class, RefreshAutoConfiguration.class,
+			ConfigurationPropertiesRebinderAutoConfiguration.class })
 	@EnableConfigurationProperties(Shop.class)
 	static class Application {
 

@@ -16,10 +16,9 @@
 
 package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +30,7 @@ class MemberListFailureAnalyzerTests {
 
 	@Test
 	void listThatBeginsAtOneIsToldTheRuleOfIndexes() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.cluster.members[1]=a=127.0.0.1:5679")
 			.run((context) -> assertThat(
 					new MemberListFailureAnalyzer().analyze(context.getStartupFailure()).getAction())

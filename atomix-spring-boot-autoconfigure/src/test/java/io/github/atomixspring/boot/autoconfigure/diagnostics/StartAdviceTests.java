@@ -16,11 +16,11 @@
 
 package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.internal.spring.diagnostics.SpringBootVersionCheck;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -116,7 +115,7 @@ class StartAdviceTests {
 		assertThatException().isThrownBy(() -> application.run().close());
 	}
 
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@WithNode
 	static class WithAtomix {
 
 	}

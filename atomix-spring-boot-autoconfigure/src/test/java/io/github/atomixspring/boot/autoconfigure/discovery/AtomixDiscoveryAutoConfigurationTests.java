@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.spring.discovery.AtomixAutoServiceRegistration;
 import io.github.atomixspring.spring.discovery.AtomixDiscoveryClient;
@@ -30,6 +29,7 @@ import io.github.atomixspring.spring.discovery.AtomixReactiveDiscoveryClient;
 import io.github.atomixspring.spring.discovery.AtomixRegistration;
 import io.github.atomixspring.spring.discovery.AtomixServiceCatalog;
 import io.github.atomixspring.spring.discovery.AtomixServiceRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -322,8 +322,8 @@ class AtomixDiscoveryAutoConfigurationTests {
 	@Test
 	void runWithoutNodeCreatesNothing() {
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class,
-					AtomixDiscoveryClientAutoConfiguration.class, AtomixServiceRegistryAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixDiscoveryClientAutoConfiguration.class,
+					AtomixServiceRegistryAutoConfiguration.class))
 			.withPropertyValues("atomix.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(AtomixServiceCatalog.class));
 	}

@@ -31,7 +31,6 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
@@ -40,6 +39,7 @@ import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -242,8 +242,7 @@ class AtomixFencingAutoConfigurationTests {
 	void laptopDoesNotFailTheTransactionsOfTheServer(@TempDir Path directory) {
 		with(this.database).run((server) -> {
 			new ApplicationContextRunner()
-				.withConfiguration(
-						AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class))
+				.withConfiguration(NodeAutoConfigurations.with(AtomixFencingAutoConfiguration.class))
 				.withBean("manager", JdbcTransactionManager.class, this.database)
 				.withPropertyValues("atomix.cluster.registry=none", "atomix.storage.directory=" + directory)
 				.run((laptop) -> {
@@ -259,8 +258,7 @@ class AtomixFencingAutoConfigurationTests {
 	@Tag("full-length")
 	void twoInstancesThatEachRunAloneDoNotFailEachOther() {
 		ApplicationContextRunner alone = new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixFencingAutoConfiguration.class))
 			.withBean("manager", JdbcTransactionManager.class, this.database);
 		alone.run((older) -> alone.run((newer) -> {
 			try (Registration later = new Fence(Fence.LOCK, "a", 2, () -> true).bind()) {

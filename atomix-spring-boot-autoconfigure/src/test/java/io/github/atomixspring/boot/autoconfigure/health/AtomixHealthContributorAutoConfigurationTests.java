@@ -18,8 +18,8 @@ package io.github.atomixspring.boot.autoconfigure.health;
 
 import java.nio.file.Path;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,9 +65,9 @@ class AtomixHealthContributorAutoConfigurationTests {
 	@Test
 	void memberIsPartOfReadinessWithoutWaiting() {
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class,
-					AtomixHealthContributorAutoConfiguration.class, HealthContributorAutoConfiguration.class,
-					HealthContributorRegistryAutoConfiguration.class, HealthEndpointAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixHealthContributorAutoConfiguration.class,
+					HealthContributorAutoConfiguration.class, HealthContributorRegistryAutoConfiguration.class,
+					HealthEndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoints.web.exposure.include=health",
 					"management.endpoint.health.group.ready.include=atomix",
 					"management.endpoint.health.group.claims.include=atomix/session",

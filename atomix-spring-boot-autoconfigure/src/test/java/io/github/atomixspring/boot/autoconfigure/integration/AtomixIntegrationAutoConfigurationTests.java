@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.map.MapOptions;
@@ -30,6 +29,7 @@ import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
 import io.github.atomixspring.spring.integration.LeaderEventBridge;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,8 +160,7 @@ class AtomixIntegrationAutoConfigurationTests {
 	@Test
 	void runAsClientShouldCreateBeans() {
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixIntegrationAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixIntegrationAutoConfiguration.class))
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:1")
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(AtomixLockRegistry.class)

@@ -32,7 +32,6 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
@@ -45,6 +44,7 @@ import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,8 +86,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
 				"atomix.registry.host=127.0.0.1", "spring.datasource.url=" + this.url);
 
-	private final ApplicationContextRunner withNode = this.runner
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+	private final ApplicationContextRunner withNode = this.runner.withConfiguration(NodeAutoConfigurations.with())
 		.withPropertyValues("atomix.raft.election-timeout=200ms");
 
 	@TempDir
@@ -209,8 +208,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	@Test
 	void missingStarterIsNamed() {
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class, AtomixAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixJdbcRegistryAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.jdbc"))
 			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc")
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("no JDBC support"));

@@ -23,20 +23,19 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -87,8 +86,7 @@ class PgBouncerTests {
 	void outboxChangesNoSetting() {
 		try (OneMember cluster = OneMember.start()) {
 			new ApplicationContextRunner()
-				.withConfiguration(
-						AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixOutboxAutoConfiguration.class))
+				.withConfiguration(NodeAutoConfigurations.with(AtomixOutboxAutoConfiguration.class))
 				.withBean(Atomix.class, cluster::node)
 				.withBean(DataSource.class, () -> this.pool)
 				.run((context) -> {

@@ -24,19 +24,18 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -61,10 +60,9 @@ class TablesAtStartTests {
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;USER=sa";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(
-				AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-						AtomixOutboxAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
-						DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with(AtomixJdbcRegistryAutoConfiguration.class,
+				AtomixOutboxAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
+				DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
 		.withPropertyValues("atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
 				"atomix.registry.host=127.0.0.1", "atomix.raft.election-timeout=100ms",
 				"atomix.registry.jdbc.initialize-schema=never", "atomix.fencing.initialize-schema=never",

@@ -20,10 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.metrics.ElectionMetrics;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -59,7 +59,7 @@ class AtomixMetricsAutoConfigurationTests {
 
 	@Test
 	void memberHasMetersFromItsStartOn() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withConfiguration(METRICS)
 			.withPropertyValues("atomix.node.address=127.0.0.1:" + FreePorts.find(),
 					"atomix.storage.directory=" + this.directory)

@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
@@ -33,13 +32,13 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.messaging.TaskQueueMonitor;
 import io.github.atomixspring.spring.observation.AtomixCallContext;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -67,12 +66,11 @@ class HousekeepingObservationTests {
 			return true;
 		});
 		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
+			.withConfiguration(NodeAutoConfigurations.with(DataSourceAutoConfiguration.class,
 					DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class,
-					AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-					AtomixOutboxAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
-					AtomixTasksAutoConfiguration.class, AtomixLimitsAutoConfiguration.class,
-					AtomixObservationAutoConfiguration.class))
+					AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
+					AtomixJobsAutoConfiguration.class, AtomixTasksAutoConfiguration.class,
+					AtomixLimitsAutoConfiguration.class, AtomixObservationAutoConfiguration.class))
 			.withPropertyValues("atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
 					"atomix.registry.host=127.0.0.1")
 			.withBean(ObservationRegistry.class, () -> registry)

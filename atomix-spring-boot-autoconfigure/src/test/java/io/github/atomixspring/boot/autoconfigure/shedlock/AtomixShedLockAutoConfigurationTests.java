@@ -19,8 +19,8 @@ package io.github.atomixspring.boot.autoconfigure.shedlock;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.spring.shedlock.AtomixLockProvider;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.spring.testing.OneMember;
 import net.javacrumbs.shedlock.core.LockAssert;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -114,8 +114,7 @@ class AtomixShedLockAutoConfigurationTests {
 	@Test
 	void runWithoutNodeCreatesNothing() {
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixShedLockAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixShedLockAutoConfiguration.class))
 			.withPropertyValues("atomix.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(LockProvider.class));
 	}

@@ -20,16 +20,15 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -50,7 +49,7 @@ class SharedClusterDetectorTests {
 	private final MemoryRegistry registry = new MemoryRegistry();
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with())
 		.withBean(ClusterRegistry.class, () -> this.registry)
 		.withPropertyValues("atomix.cluster.name=bank", "atomix.persistence.enabled=false",
 				"atomix.registry.host=127.0.0.1");

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
@@ -31,6 +30,7 @@ import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsProperties;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,8 +107,7 @@ class UnknownPropertiesTests {
 	@Test
 	void unknownPropertyFailsWhenAtomixIsDisabled() {
 		ApplicationContextRunner disabled = new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixPropertiesCheckAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with(AtomixPropertiesCheckAutoConfiguration.class))
 			.withPropertyValues("atomix.enabled=no", "atomix.node.id=${unset}", "atomix.partitions=${unset}");
 		disabled.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(Atomix.class));
 		disabled.withPropertyValues("atomix.cluster.nam=shop")
@@ -159,7 +158,7 @@ class UnknownPropertiesTests {
 			before.map("prices", String.class, String.class).put("tea", "3");
 		}
 		ApplicationContextRunner stored = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+			.withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a",
 					"atomix.cluster.members=" + members);
 		stored.withPropertyValues("atomix.cluster.name=\\${SHOP}", "SHOP=other")
@@ -197,7 +196,7 @@ class UnknownPropertiesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "client.", "Cli-ent" })
 	void conditionReadsTheModeAsTheBinderDoes(String mode) {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new ApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withPropertyValues("atomix.mode=" + mode)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

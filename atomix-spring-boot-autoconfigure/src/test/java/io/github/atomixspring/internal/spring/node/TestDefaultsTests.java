@@ -21,13 +21,12 @@ import java.util.UUID;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TestDefaultsTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		.withConfiguration(NodeAutoConfigurations.with())
 		.withPropertyValues("atomix.cluster.name=" + UUID.randomUUID());
 
 	@Test

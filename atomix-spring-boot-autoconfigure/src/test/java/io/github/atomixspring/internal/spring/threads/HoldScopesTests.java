@@ -39,7 +39,6 @@ import java.util.stream.IntStream;
 
 import com.rabbitmq.client.Channel;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
@@ -48,6 +47,7 @@ import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -233,7 +233,7 @@ class HoldScopesTests {
 
 	@Test
 	void requests() {
-		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+		new WebApplicationContextRunner().withConfiguration(NodeAutoConfigurations.with())
 			.withInitializer(SharedNode.initializer(this.atomix))
 			.run((context) -> {
 				FilterRegistrationBean<?> filter = context.getBean(FilterRegistrationBean.class);

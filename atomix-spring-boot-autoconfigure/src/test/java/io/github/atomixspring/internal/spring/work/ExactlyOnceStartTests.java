@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
@@ -31,6 +30,7 @@ import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -64,9 +63,8 @@ class ExactlyOnceStartTests {
 
 	private final DataSource database = new DriverManagerDataSource(WorkApplication.h2() + ";DB_CLOSE_DELAY=-1");
 
-	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
-				AtomixExactlyOnceAutoConfiguration.class));
+	private final ApplicationContextRunner runner = new ApplicationContextRunner().withConfiguration(
+			NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class));
 
 	private static void assertRefused(ApplicationContextRunner application, String word) {
 		application.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))

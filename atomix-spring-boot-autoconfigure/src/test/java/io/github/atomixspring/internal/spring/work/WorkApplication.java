@@ -24,13 +24,13 @@ import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.spring.jpa.Bank;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
+import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
@@ -40,7 +40,6 @@ import jakarta.persistence.PostPersist;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -98,9 +97,8 @@ final class WorkApplication implements AutoCloseable {
 		this.context.registerBean("transactionManager", PlatformTransactionManager.class, () -> this.manager);
 		this.context.register(Transactions.class);
 		beans.forEach(this.context::register);
-		this.context.register(Configurations
-			.getClasses(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
-					AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class)));
+		this.context.register(Configurations.getClasses(NodeAutoConfigurations.with(AtomixJobsAutoConfiguration.class,
+				AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class)));
 		this.context.refresh();
 		return this;
 	}
