@@ -43,7 +43,7 @@ import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.internal.settings.Arguments;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.map.CounterMapOptions;

@@ -45,15 +45,12 @@ import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
 import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.RatisVersionCheck;
 import io.github.atomixspring.internal.ratis.patch.RatisInternals;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,9 +87,8 @@ class ArchitectureTests {
 			.consideringOnlyDependenciesInAnyPackage(BASE + "..")
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
-					INTERNAL + ".runtime", INTERNAL + ".task", INTERNAL + ".hold", INTERNAL + ".settings",
-					INTERNAL + ".bridge", INTERNAL + ".digest", INTERNAL + ".jdbc", INTERNAL + ".problem",
-					INTERNAL + ".ratelimit", INTERNAL + ".reflect", INTERNAL + ".storecall", INTERNAL + ".text")
+					INTERNAL + ".runtime", INTERNAL + ".hold", INTERNAL + ".settings", INTERNAL + ".bridge",
+					INTERNAL + ".jdbc", INTERNAL + ".support")
 			.layer("messages")
 			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform",
 					INTERNAL + ".formerbytes")
@@ -115,7 +111,6 @@ class ArchitectureTests {
 			.layer("root")
 			.definedBy(BASE)
 			.ensureAllClassesAreContainedInArchitecture()
-			.ignoreDependency(NodeBuilder.class, RatisVersionCheck.class)
 			.whereLayer("root")
 			.mayNotBeAccessedByAnyLayer()
 			.whereLayer("primitives")
@@ -154,7 +149,8 @@ class ArchitectureTests {
 			.and()
 			.resideOutsideOfPackages(INTERNAL + ".member", INTERNAL + ".registry", INTERNAL + ".archive")
 			.should()
-			.dependOnClassesThat(resideInAnyPackage(parts).and(not(belongToAnyOf(RatisVersionCheck.class))))
+			.dependOnClassesThat()
+			.resideInAnyPackage(parts)
 			.check(CLASSES);
 	}
 

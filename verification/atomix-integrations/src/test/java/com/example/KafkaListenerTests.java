@@ -85,7 +85,7 @@ class KafkaListenerTests {
 	static void start() {
 		log.list = new CopyOnWriteArrayList<>();
 		log.start();
-		((Logger) LoggerFactory.getLogger("io.github.atomixspring.internal.spring.kafka")).addAppender(log);
+		((Logger) LoggerFactory.getLogger("io.github.atomixspring.spring.kafka")).addAppender(log);
 		broker.afterPropertiesSet();
 	}
 

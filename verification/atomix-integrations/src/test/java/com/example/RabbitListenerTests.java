@@ -95,7 +95,7 @@ class RabbitListenerTests {
 	static void captureLog() {
 		log.list = new CopyOnWriteArrayList<>();
 		log.start();
-		((Logger) LoggerFactory.getLogger("io.github.atomixspring.internal.spring.rabbit")).addAppender(log);
+		((Logger) LoggerFactory.getLogger("io.github.atomixspring.spring.rabbit")).addAppender(log);
 	}
 
 	@AfterEach

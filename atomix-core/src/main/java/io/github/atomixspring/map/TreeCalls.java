@@ -37,7 +37,7 @@ import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ListenerIndex;
 import io.github.atomixspring.internal.proxy.OperationChannel;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;

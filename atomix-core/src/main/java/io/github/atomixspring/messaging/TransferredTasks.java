@@ -20,14 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.bridge.TaskHeaders;
+import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.settings.Arguments;
-import io.github.atomixspring.internal.task.TaskHeaders;
-import io.github.atomixspring.internal.task.TaskTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**

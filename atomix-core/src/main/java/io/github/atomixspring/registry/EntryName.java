@@ -21,7 +21,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.support.Sha256;
 
 /**
  * The name under which a registry keeps a cluster. It has only small ASCII letters,

@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.PossiblyTransientException;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.PossiblyTransientException;
 import io.github.atomixspring.registry.ApiServer.Answer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

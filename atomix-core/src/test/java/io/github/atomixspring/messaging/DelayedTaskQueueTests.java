@@ -22,10 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
-import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
 

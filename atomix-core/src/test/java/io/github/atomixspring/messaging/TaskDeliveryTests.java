@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Queue;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
-import io.github.atomixspring.internal.task.TaskDelivery;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.storecall.AsyncStore;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
 import io.github.atomixspring.registry.RegistryException;

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.storecall.AsyncStore;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;

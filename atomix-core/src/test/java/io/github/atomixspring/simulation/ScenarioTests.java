@@ -21,7 +21,7 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
-import io.github.atomixspring.internal.problem.ProblemKind;
+import io.github.atomixspring.internal.support.ProblemKind;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.OutboxCall;
+import io.github.atomixspring.internal.bridge.OutboxTransaction;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Placement;
 import io.github.atomixspring.internal.session.Sessions;
-import io.github.atomixspring.internal.task.OutboxCall;
-import io.github.atomixspring.internal.task.OutboxTransaction;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Messaging;
 import io.github.atomixspring.messaging.TaskOptions;

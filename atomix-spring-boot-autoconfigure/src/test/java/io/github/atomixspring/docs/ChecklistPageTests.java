@@ -18,7 +18,7 @@ package io.github.atomixspring.docs;
 
 import java.nio.file.Path;
 
-import io.github.atomixspring.internal.spring.fencing.FenceDialect;
+import io.github.atomixspring.spring.fencing.FenceDialect;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

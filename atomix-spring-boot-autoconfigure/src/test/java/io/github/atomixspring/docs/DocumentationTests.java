@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
-import io.github.atomixspring.boot.autoconfigure.bucket4j.AtomixBucket4jProperties;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheProperties;
-import io.github.atomixspring.boot.autoconfigure.config.AtomixConfigProperties;
-import io.github.atomixspring.boot.autoconfigure.discovery.AtomixDiscoveryProperties;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingProperties;
-import io.github.atomixspring.boot.autoconfigure.shedlock.AtomixShedLockProperties;
 import io.github.atomixspring.spring.actuate.AtomixDescriptor;
+import io.github.atomixspring.spring.bucket4j.AtomixBucket4jProperties;
+import io.github.atomixspring.spring.config.AtomixConfigProperties;
+import io.github.atomixspring.spring.discovery.AtomixDiscoveryProperties;
+import io.github.atomixspring.spring.fencing.AtomixFencingProperties;
+import io.github.atomixspring.spring.shedlock.AtomixShedLockProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -30,9 +30,9 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import io.github.atomixspring.spring.testing.WithNode;

@@ -26,7 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.WorkTransfer;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterEach;

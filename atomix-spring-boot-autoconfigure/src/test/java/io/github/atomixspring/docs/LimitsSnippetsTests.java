@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
-import io.github.atomixspring.boot.autoconfigure.bucket4j.AtomixBucket4jAutoConfiguration;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
+import io.github.atomixspring.spring.bucket4j.AtomixBucket4jAutoConfiguration;
 import io.github.atomixspring.spring.bucket4j.AtomixProxyManager;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.metrics.LimitMetrics;

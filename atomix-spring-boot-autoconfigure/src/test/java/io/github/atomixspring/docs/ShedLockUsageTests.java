@@ -19,7 +19,7 @@ package io.github.atomixspring.docs;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.shedlock.AtomixShedLockAutoConfiguration;
+import io.github.atomixspring.spring.shedlock.AtomixShedLockAutoConfiguration;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Test;

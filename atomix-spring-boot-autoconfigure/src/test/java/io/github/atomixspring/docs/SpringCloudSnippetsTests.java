@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.discovery.AtomixDiscoveryClientAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.discovery.AtomixServiceRegistryAutoConfiguration;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.spring.discovery.AtomixDiscoveryClientAutoConfiguration;
 import io.github.atomixspring.spring.discovery.AtomixRegistration;
 import io.github.atomixspring.spring.discovery.AtomixServiceRegistry;
+import io.github.atomixspring.spring.discovery.AtomixServiceRegistryAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -26,7 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
+import io.github.atomixspring.spring.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.spring.integration.AtomixLeaderInitiator;
 import io.github.atomixspring.spring.integration.AtomixLock;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.docs
 
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration
 import io.github.atomixspring.spring.annotation.Locked
 import io.github.atomixspring.spring.lock.HeldLock
 import io.github.atomixspring.spring.schedule.ClusterJobs

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.sample;
 
-import io.github.atomixspring.boot.autoconfigure.console.AtomixConsoleProperties;
+import io.github.atomixspring.spring.console.AtomixConsoleProperties;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.stereotype.Controller;

@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.AsyncStore;
-import io.github.atomixspring.internal.storecall.StoreCalls;
+import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
 

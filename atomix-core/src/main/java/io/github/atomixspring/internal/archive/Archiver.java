@@ -23,13 +23,13 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
-import io.github.atomixspring.internal.problem.Problem;
-import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.runtime.DrainQueue;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.support.Problem;
+import io.github.atomixspring.internal.support.ProblemKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

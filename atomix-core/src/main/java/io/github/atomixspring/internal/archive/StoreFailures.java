@@ -20,8 +20,8 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.TimeoutException;
 
-import io.github.atomixspring.internal.problem.ProblemKind;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.ProblemKind;
+import io.github.atomixspring.internal.support.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;

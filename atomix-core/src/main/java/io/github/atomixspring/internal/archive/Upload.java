@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.statemachine.CapturedState;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.registry.ClusterArchive;
 import org.jspecify.annotations.Nullable;

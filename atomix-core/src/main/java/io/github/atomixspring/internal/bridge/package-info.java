@@ -15,7 +15,8 @@
  */
 
 /**
- * What the Spring module may ask of a primitive beyond its public API.
+ * What the Spring module may ask of a primitive beyond its public API, and what the two
+ * share for tasks and rate limits.
  */
 @NullMarked
 package io.github.atomixspring.internal.bridge;

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.member;
 import java.time.Duration;
 import java.util.List;
 
-import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.statemachine.CapturedState;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
-import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.statemachine.CapturedState;
 import org.jspecify.annotations.Nullable;
 
 /**

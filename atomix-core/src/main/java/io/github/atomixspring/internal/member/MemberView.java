@@ -39,13 +39,13 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.problem.ProblemKind;
-import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.support.ProblemKind;
+import io.github.atomixspring.internal.support.Problems;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,11 +26,11 @@ import io.github.atomixspring.internal.net.session.Dialer;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
-import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.registry.LeaderFinder;
+import io.github.atomixspring.internal.support.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.ScheduledBackupStatus;
-import io.github.atomixspring.internal.problem.Problem;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;
@@ -33,6 +32,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.ScheduledBackupFiles;
 import io.github.atomixspring.internal.storage.ScheduledBackupFiles.Entry;
 import io.github.atomixspring.internal.storage.SpaceProbe;
+import io.github.atomixspring.internal.support.Problem;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

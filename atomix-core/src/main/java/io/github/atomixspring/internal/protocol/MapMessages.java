@@ -117,7 +117,7 @@ public final class MapMessages {
 	 * Takes permits of a rate limit. Answers {@link Result.Number}.
 	 *
 	 * @param target the map
-	 * @see io.github.atomixspring.internal.ratelimit.PermitSource#takePermits
+	 * @see io.github.atomixspring.internal.bridge.PermitSource#takePermits
 	 */
 	@Kind(260)
 	public record TakePermits(PrimitiveId target, long key, int wanted, int limit, long period, int maxEntries,

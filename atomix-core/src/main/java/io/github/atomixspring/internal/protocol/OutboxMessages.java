@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 
 /**
  * What a node says about the registry that it reads. Nodes of the release that introduced

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.Objects;
 
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 
 /**
  * Checks components that bytes may lack, and that text can be written again: bytes may

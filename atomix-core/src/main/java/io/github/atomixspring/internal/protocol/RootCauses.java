@@ -17,8 +17,8 @@
 package io.github.atomixspring.internal.protocol;
 
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
-import io.github.atomixspring.internal.text.StackTraceText;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.StackTraceText;
+import io.github.atomixspring.internal.support.Texts;
 
 /**
  * Keeps the root cause of a task that has no stack trace. The state machine only stores

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.proxy;
 
 import java.util.Objects;
 
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 
 /**
  * Checks names that users give. A name may have all characters but those that are not to

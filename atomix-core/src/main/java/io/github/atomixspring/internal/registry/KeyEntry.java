@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.net.tls.KeyRole;
-import io.github.atomixspring.internal.problem.Problem;
 import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.StoreCalls;
+import io.github.atomixspring.internal.runtime.StoreCalls;
+import io.github.atomixspring.internal.support.Problem;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.ClusterRegistry;

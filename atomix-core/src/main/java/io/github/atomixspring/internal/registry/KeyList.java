@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.net.tls.KeyRole;
+import io.github.atomixspring.internal.support.Sha256;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 

@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.registry;
 
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.PossiblyTransientException;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.PossiblyTransientException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;

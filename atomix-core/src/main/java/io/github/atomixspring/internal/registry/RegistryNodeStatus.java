@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.registry;
 
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.internal.problem.ProblemKind;
+import io.github.atomixspring.internal.support.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**

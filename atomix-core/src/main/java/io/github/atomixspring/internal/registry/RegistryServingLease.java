@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.gateway.ServingLease;
-import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
+import io.github.atomixspring.internal.support.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**

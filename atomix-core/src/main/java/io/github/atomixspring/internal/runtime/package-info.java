@@ -16,7 +16,7 @@
 
 /**
  * The scheduler, from which a node gets all time, randomness and delayed work, and the
- * threads, loops and waits that go with it.
+ * threads, loops, waits and calls to stores that go with it.
  */
 @NullMarked
 package io.github.atomixspring.internal.runtime;

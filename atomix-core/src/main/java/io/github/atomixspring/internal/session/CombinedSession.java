@@ -23,9 +23,9 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;

@@ -18,11 +18,11 @@ package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.SizedMessage;
+import io.github.atomixspring.internal.support.StartupDelay;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;

@@ -21,10 +21,10 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.settings.Arguments;
-import io.github.atomixspring.internal.task.CallerContext;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,10 +19,10 @@ package io.github.atomixspring.internal.statemachine;
 import java.math.BigInteger;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.bridge.RateSlots;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.MapMessages.TakePermits;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 
 /**

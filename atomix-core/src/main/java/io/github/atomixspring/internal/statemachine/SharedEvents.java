@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
+import io.github.atomixspring.internal.support.Sha256;
 
 /**
  * Lets the event buffers that are read from a snapshot share their events again. An event

@@ -34,8 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.digest.Sha256;
-import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.statemachine.CapturedState;
+import io.github.atomixspring.internal.support.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

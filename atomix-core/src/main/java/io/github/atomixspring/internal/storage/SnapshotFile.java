@@ -35,11 +35,11 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
+import io.github.atomixspring.internal.support.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**

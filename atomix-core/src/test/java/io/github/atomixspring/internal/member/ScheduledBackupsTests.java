@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.statemachine.CapturedState;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.BackupFile;
 import io.github.atomixspring.internal.storage.SpaceProbe;

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
@@ -44,7 +45,6 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.internal.session.PrimitiveSession;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;

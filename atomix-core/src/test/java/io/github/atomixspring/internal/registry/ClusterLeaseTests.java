@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.net.tls.TlsMode;
-import io.github.atomixspring.internal.storecall.AsyncStore;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.VirtualProcess;

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.net.tls.KeyRole;
+import io.github.atomixspring.internal.runtime.PossiblyTransientException;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.PossiblyTransientException;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.storecall.AsyncStore;
 import io.github.atomixspring.registry.ClusterRegistry;
 
 /**

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import io.github.atomixspring.internal.boot.ForeignVariablesBindHandler;
+import io.github.atomixspring.internal.spring.diagnostics.ForeignVariablesBindHandler;
 
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.settings.RestoreFile;
+import io.github.atomixspring.internal.spring.AtomixThreads;
 import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
 import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.internal.spring.node.TrainingRun;

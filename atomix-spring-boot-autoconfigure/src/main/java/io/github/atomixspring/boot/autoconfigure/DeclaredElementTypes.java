@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.github.atomixspring.spring.annotation.ElementTypes;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.type.TypeFactory;
 

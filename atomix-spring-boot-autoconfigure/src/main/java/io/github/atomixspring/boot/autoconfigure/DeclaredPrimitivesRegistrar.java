@@ -17,9 +17,9 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
 import io.github.atomixspring.primitive.DistributedPrimitive;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
-import io.github.atomixspring.spring.annotation.ElementTypes;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

@@ -20,10 +20,10 @@ import java.util.Map;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
+import io.github.atomixspring.internal.spring.injection.InjectablePrimitive;
 import io.github.atomixspring.primitive.DistributedPrimitive;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
-import io.github.atomixspring.spring.annotation.ElementTypes;
-import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 
 /**
  * The primitives of a kind as they are injected by name: with the properties of the

@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.function.BiFunction;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
 import io.github.atomixspring.internal.spring.injection.PrimitiveInjection;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
-import io.github.atomixspring.spring.annotation.ElementTypes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,9 +21,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.boot.ForeignVariablesBindHandler;
 import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
+import io.github.atomixspring.internal.spring.diagnostics.ForeignVariablesBindHandler;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.KubernetesClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;

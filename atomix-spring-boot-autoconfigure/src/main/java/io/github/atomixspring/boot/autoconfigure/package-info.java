@@ -15,9 +15,9 @@
  */
 
 /**
- * Auto-configuration of an Atomix node and of what builds on it. It holds
- * auto-configurations, properties, and the classes that turn properties into beans; other
- * helpers belong below {@code internal.spring}.
+ * Auto-configuration of an Atomix node: its properties, and the classes that turn them
+ * into beans. It knows no feature, since each has its auto-configuration in its own
+ * package.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure;

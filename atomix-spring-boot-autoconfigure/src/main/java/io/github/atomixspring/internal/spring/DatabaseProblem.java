@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.internal.spring;
 
-import io.github.atomixspring.internal.problem.ProblemKind;
+import io.github.atomixspring.internal.support.ProblemKind;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.github.atomixspring.internal.reflect.ClassCaches;
+import io.github.atomixspring.internal.support.ClassCaches;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.MergedAnnotation;

@@ -31,7 +31,7 @@ import java.util.function.Function;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.internal.problem.Problems;
+import io.github.atomixspring.internal.support.Problems;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The machinery of the Spring module. Nothing in or below this package is API.
+ * What several features of the Spring module share. Nothing in or below this package
+ * knows a feature, and nothing is API.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring;

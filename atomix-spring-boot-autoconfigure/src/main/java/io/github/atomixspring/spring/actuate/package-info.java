@@ -15,8 +15,8 @@
  */
 
 /**
- * The actuator endpoint of an Atomix node. Its operations and responses belong here, as
- * do the endpoint for tasks and the info contributor.
+ * The actuator endpoint of a node and the info contributor, with their
+ * auto-configuration. The endpoints for jobs and tasks belong to those features.
  */
 @NullMarked
 package io.github.atomixspring.spring.actuate;

@@ -16,9 +16,8 @@
 
 /**
  * Annotations for locked, limited and leader-only methods, for listeners and for the
- * injection of primitives, and the post-processors that apply them. The advice that runs
- * around a method belongs in {@code internal.spring.guard}.
- *
+ * injection of primitives. What applies an annotation is in the package of its feature,
+ * such as {@code spring.lock}.
  * <h2>Rules for annotated methods</h2>
  * <p>
  * These rules apply to {@code @Locked}, {@code @LeaderOnly}, {@code @RateLimited} and

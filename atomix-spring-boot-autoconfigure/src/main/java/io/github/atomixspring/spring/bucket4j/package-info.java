@@ -15,8 +15,8 @@
  */
 
 /**
- * Keeps the buckets of Bucket4j in the cluster. Only the adapter to that library belongs
- * here, and the built-in limits are in {@code spring.limit}.
+ * Keeps the buckets of Bucket4j in the cluster. The built-in limits are in
+ * {@code spring.limit}.
  */
 @NullMarked
 package io.github.atomixspring.spring.bucket4j;

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.cache;
 
-import io.github.atomixspring.internal.spring.cache.shared.CacheCounters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

@@ -21,7 +21,6 @@ import java.time.Duration;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.spring.cache.shared.SharedOptions;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;

@@ -19,7 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 

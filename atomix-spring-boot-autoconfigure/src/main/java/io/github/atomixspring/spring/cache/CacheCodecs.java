@@ -22,8 +22,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.internal.spring.Libraries;
-import io.github.atomixspring.internal.spring.cache.encoding.SpringDataTypes;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 

@@ -27,11 +27,9 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.cache.CacheFutures;
-import io.github.atomixspring.internal.spring.cache.CacheStore;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;

@@ -21,9 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Libraries;
-import io.github.atomixspring.internal.spring.cache.CacheStore;
-import io.github.atomixspring.internal.spring.cache.PendingChanges;
-import io.github.atomixspring.internal.spring.cache.ReadScopes;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
 import org.apache.commons.logging.Log;

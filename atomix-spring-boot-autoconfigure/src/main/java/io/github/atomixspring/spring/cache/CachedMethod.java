@@ -26,8 +26,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.spring.cache.encoding.SimpleType;
-import io.github.atomixspring.spring.annotation.ElementTypes;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

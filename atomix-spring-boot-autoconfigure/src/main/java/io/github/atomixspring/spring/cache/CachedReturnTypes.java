@@ -33,9 +33,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.Mutex;
-import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
-import io.github.atomixspring.internal.spring.cache.encoding.SimpleType;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

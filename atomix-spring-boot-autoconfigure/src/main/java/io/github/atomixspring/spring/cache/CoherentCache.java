@@ -25,13 +25,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.cache.CacheFutures;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
-import io.github.atomixspring.internal.spring.cache.ReadScopes;
-import io.github.atomixspring.internal.spring.cache.local.Evictions;
-import io.github.atomixspring.internal.spring.cache.local.LocalStore;
 import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
+import io.github.atomixspring.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 

@@ -32,10 +32,8 @@ import org.springframework.util.Assert;
  * Tells the caches of a {@link CoherentCacheManager} which annotation is calling them.
  * {@code @Cacheable} and {@code @CachePut} both call {@code put}, and without this
  * resolver both would evict the key on the other instances.
- *
- * @since 0.1.0
  */
-public class CoherentCacheResolver implements CacheResolver {
+class CoherentCacheResolver implements CacheResolver {
 
 	private final CacheManager cacheManager;
 
@@ -44,7 +42,7 @@ public class CoherentCacheResolver implements CacheResolver {
 	 * @param cacheManager a {@link CoherentCacheManager}, or a manager that delegates to
 	 * one
 	 */
-	public CoherentCacheResolver(CacheManager cacheManager) {
+	CoherentCacheResolver(CacheManager cacheManager) {
 		Assert.notNull(cacheManager, "'cacheManager' must not be null");
 		this.cacheManager = cacheManager;
 	}

@@ -29,11 +29,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.spring.cache.local.Evictions;
-import io.github.atomixspring.internal.spring.cache.local.Evictions.Key;
-import io.github.atomixspring.internal.spring.cache.local.Evictions.Receiver;
-import io.github.atomixspring.internal.spring.cache.local.LocalStore;
-import io.github.atomixspring.internal.spring.cache.local.NativeCaches;
+import io.github.atomixspring.spring.cache.Evictions.Key;
+import io.github.atomixspring.spring.cache.Evictions.Receiver;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -23,12 +23,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.internal.spring.cache.CacheFutures;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
 import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
+import io.github.atomixspring.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;

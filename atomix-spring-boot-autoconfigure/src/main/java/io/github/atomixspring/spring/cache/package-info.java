@@ -15,8 +15,9 @@
  */
 
 /**
- * Spring's caches, shared or local, and the rules that both kinds follow. Their stores
- * are in {@code internal.spring.cache}.
+ * Spring's caches, shared or local. {@code CacheRules} has the rules that both kinds
+ * follow, on a {@code SharedStore} or a {@code LocalStore}. Their settings are in
+ * {@code boot.autoconfigure.cache}.
  */
 @NullMarked
 package io.github.atomixspring.spring.cache;

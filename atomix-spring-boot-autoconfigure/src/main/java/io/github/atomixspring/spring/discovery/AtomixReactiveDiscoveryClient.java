@@ -26,10 +26,8 @@ import org.springframework.util.Assert;
 /**
  * {@link ReactiveDiscoveryClient} over the {@link AtomixServiceCatalog instances that
  * this node knows}. It never waits for the cluster.
- *
- * @since 0.1.0
  */
-public class AtomixReactiveDiscoveryClient implements ReactiveDiscoveryClient {
+class AtomixReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
 	private final AtomixServiceCatalog catalog;
 
@@ -40,7 +38,7 @@ public class AtomixReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 	 * @param catalog the instances that are known
 	 * @param order the order among other clients
 	 */
-	public AtomixReactiveDiscoveryClient(AtomixServiceCatalog catalog, int order) {
+	AtomixReactiveDiscoveryClient(AtomixServiceCatalog catalog, int order) {
 		Assert.notNull(catalog, "'catalog' must not be null");
 		this.catalog = catalog;
 		this.order = order;

@@ -28,10 +28,8 @@ import org.springframework.util.Assert;
 /**
  * A {@link ServiceInstance} as it was registered. Two are equal if all their properties
  * are equal.
- *
- * @since 0.1.0
  */
-public final class AtomixServiceInstance implements ServiceInstance {
+final class AtomixServiceInstance implements ServiceInstance {
 
 	private final String instanceId;
 
@@ -52,7 +50,7 @@ public final class AtomixServiceInstance implements ServiceInstance {
 	 * @param host the name or address of the host
 	 * @param secure whether it uses HTTPS
 	 */
-	public AtomixServiceInstance(String instanceId, String serviceId, String host, int port, boolean secure,
+	AtomixServiceInstance(String instanceId, String serviceId, String host, int port, boolean secure,
 			Map<String, String> metadata) {
 		Assert.hasText(instanceId, "'instanceId' must not be blank");
 		Assert.hasText(serviceId, "'serviceId' must not be blank");

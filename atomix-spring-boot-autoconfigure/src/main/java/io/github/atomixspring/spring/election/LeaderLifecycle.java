@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.WorkGate;
-import io.github.atomixspring.internal.text.StackTraceText;
+import io.github.atomixspring.internal.support.StackTraceText;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

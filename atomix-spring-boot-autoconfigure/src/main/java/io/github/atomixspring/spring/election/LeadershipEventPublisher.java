@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.SafeLog;
-import io.github.atomixspring.internal.spring.election.listener.LeadershipListenerFailedEvent;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;

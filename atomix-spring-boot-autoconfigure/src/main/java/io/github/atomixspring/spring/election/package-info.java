@@ -15,8 +15,8 @@
  */
 
 /**
- * Leader elections for Spring applications. Candidacies, their listeners and the beans
- * that run only on the leader belong here.
+ * Leader elections: candidacies, their listeners, and the methods and beans that run only
+ * on the leader.
  */
 @NullMarked
 package io.github.atomixspring.spring.election;

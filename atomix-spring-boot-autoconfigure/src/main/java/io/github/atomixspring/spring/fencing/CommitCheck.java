@@ -25,10 +25,8 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * jobs and tasks of the transaction. That needs no {@link FenceTable}, and works with any
  * resource. Without the table, a process that is paused between the check and the commit
  * can still overwrite the work of the next holder.
- *
- * @since 0.1.0
  */
-public final class CommitCheck {
+final class CommitCheck {
 
 	private CommitCheck() {
 	}
@@ -37,7 +35,7 @@ public final class CommitCheck {
 	 * Checks the transactions of a manager from now on. With
 	 * {@code atomix.fencing.enabled}, Atomix does this for each manager that is a bean.
 	 */
-	public static void install(AbstractPlatformTransactionManager manager) {
+	static void install(AbstractPlatformTransactionManager manager) {
 		WorkTransactions transactions = WorkTransactions.of(manager);
 		transactions.add(new CheckedTransactions(manager, transactions));
 	}

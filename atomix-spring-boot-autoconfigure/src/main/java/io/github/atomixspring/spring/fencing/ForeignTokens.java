@@ -27,7 +27,6 @@ import java.util.stream.LongStream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
-import io.github.atomixspring.internal.spring.fencing.FreshToken;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

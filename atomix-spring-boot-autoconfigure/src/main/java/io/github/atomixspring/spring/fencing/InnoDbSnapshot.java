@@ -21,8 +21,6 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
-import io.github.atomixspring.internal.spring.fencing.NetworkTimeout;
 import io.github.atomixspring.internal.spring.jdbc.TransactionProgress;
 import org.jspecify.annotations.Nullable;
 

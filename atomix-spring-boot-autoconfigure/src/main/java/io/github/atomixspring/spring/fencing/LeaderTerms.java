@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.fencing.OtherThread;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

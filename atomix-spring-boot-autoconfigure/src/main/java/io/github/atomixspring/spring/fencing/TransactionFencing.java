@@ -23,10 +23,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
-import io.github.atomixspring.internal.spring.fencing.FenceDialect;
-import io.github.atomixspring.internal.spring.fencing.NetworkTimeout;
-import io.github.atomixspring.internal.spring.fencing.TransactionMarks;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.TransactionLocks;

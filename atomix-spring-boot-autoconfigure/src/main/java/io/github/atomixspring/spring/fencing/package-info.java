@@ -16,7 +16,8 @@
 
 /**
  * Fencing: the database rejects the transactions of a former holder of a lock or
- * leadership. The table of tokens and the check in each transaction belong here.
+ * leadership. The same table has the records by which a job or a task commits exactly
+ * once.
  */
 @NullMarked
 package io.github.atomixspring.spring.fencing;

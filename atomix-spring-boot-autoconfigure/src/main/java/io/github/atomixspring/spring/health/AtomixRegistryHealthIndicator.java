@@ -49,10 +49,8 @@ import org.springframework.boot.health.contributor.Status;
  * lost when it began.
  * <li>{@code backup}: The path of the last automatic backup that this instance wrote.
  * </ul>
- *
- * @since 0.1.0
  */
-public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
+class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 
 	private final Supplier<RegistryStatus> status;
 
@@ -63,7 +61,7 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 	 * @param status supplies the status of the registry
 	 * @param backup supplies the last automatic backup of the node
 	 */
-	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status, Supplier<Optional<Path>> backup) {
+	AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status, Supplier<Optional<Path>> backup) {
 		super("Atomix registry health check failed");
 		this.status = status;
 		this.backup = backup;

@@ -32,10 +32,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * UP means that the cluster has confirmed the session recently, so the locks and
  * leaderships of the node are valid. OUT_OF_SERVICE means that it has not; the session
  * recovers automatically. DOWN means that the node was stopped.
- *
- * @since 0.1.0
  */
-public class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
+class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
 
 	private final Atomix atomix;
 
@@ -43,7 +41,7 @@ public class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
 	 * Creates an indicator.
 	 * @param atomix the node
 	 */
-	public AtomixSessionHealthIndicator(Atomix atomix) {
+	AtomixSessionHealthIndicator(Atomix atomix) {
 		super("Atomix session health check failed");
 		this.atomix = atomix;
 	}

@@ -15,8 +15,7 @@
  */
 
 /**
- * The health of an Atomix node. The public indicators for the cluster, the registry and
- * the session belong here.
+ * The health indicators of a node and of its features, with their auto-configuration.
  */
 @NullMarked
 package io.github.atomixspring.spring.health;

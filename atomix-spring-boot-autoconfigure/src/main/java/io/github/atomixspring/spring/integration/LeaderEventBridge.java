@@ -37,10 +37,8 @@ import org.springframework.util.Assert;
  * <li>{@code Context.yield()} stops the endpoints and lets the next candidate lead. A
  * second later, this instance is a candidate again, at the end of the queue.</li>
  * </ul>
- *
- * @since 0.1.0
  */
-public class LeaderEventBridge implements ApplicationListener<AbstractLeadershipEvent> {
+class LeaderEventBridge implements ApplicationListener<AbstractLeadershipEvent> {
 
 	private final LeaderElections elections;
 
@@ -51,7 +49,7 @@ public class LeaderEventBridge implements ApplicationListener<AbstractLeadership
 	 * @param elections the elections whose events are published
 	 * @param publisher the publisher of the events
 	 */
-	public LeaderEventBridge(LeaderElections elections, LeaderEventPublisher publisher) {
+	LeaderEventBridge(LeaderElections elections, LeaderEventPublisher publisher) {
 		Assert.notNull(elections, "'elections' must not be null");
 		Assert.notNull(publisher, "'publisher' must not be null");
 		this.elections = elections;

@@ -18,8 +18,8 @@ package io.github.atomixspring.spring.integration;
 
 import java.util.HexFormat;
 
-import io.github.atomixspring.internal.digest.Sha256;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Sha256;
+import io.github.atomixspring.internal.support.Texts;
 
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;

@@ -15,8 +15,7 @@
  */
 
 /**
- * Spring Integration over the primitives: locks, metadata and leadership. Only the
- * adapters to its interfaces belong here.
+ * Spring Integration over the primitives: locks, metadata and leadership.
  */
 @NullMarked
 package io.github.atomixspring.spring.integration;

@@ -18,7 +18,7 @@ package io.github.atomixspring.spring.limit;
 
 import java.time.Duration;
 
-import io.github.atomixspring.internal.ratelimit.RateSlots;
+import io.github.atomixspring.internal.bridge.RateSlots;
 
 import org.springframework.util.Assert;
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.ratelimit.RateSlots;
+import io.github.atomixspring.internal.bridge.RateSlots;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;

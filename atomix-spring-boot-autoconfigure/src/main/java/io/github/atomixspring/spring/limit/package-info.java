@@ -15,8 +15,8 @@
  */
 
 /**
- * Rate and concurrency limits that all instances share. The counting of permits belongs
- * here, and the annotations are in {@code spring.annotation}.
+ * Rate and concurrency limits that all instances share: the counting of permits, and the
+ * advice of the annotations in {@code spring.annotation}.
  */
 @NullMarked
 package io.github.atomixspring.spring.limit;

@@ -15,8 +15,8 @@
  */
 
 /**
- * The locks under which methods of an application run. Only what the application sees of
- * them belongs here, and the advice is in {@code internal.spring.guard}.
+ * The advice of {@code @Locked}, and what connects each lock to the transactions and
+ * entities of its thread.
  */
 @NullMarked
 package io.github.atomixspring.spring.lock;

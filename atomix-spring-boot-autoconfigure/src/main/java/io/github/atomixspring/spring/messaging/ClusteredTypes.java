@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;

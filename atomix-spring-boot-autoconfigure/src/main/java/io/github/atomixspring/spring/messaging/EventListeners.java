@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
-import io.github.atomixspring.internal.spring.events.ClusteredListeners;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.event.RemoteEvent;
 import org.jspecify.annotations.Nullable;

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.Mutex;
-import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.election.LeaderGuard;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipListener;
 import org.jspecify.annotations.Nullable;

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import io.github.atomixspring.spring.annotation.InjectablePrimitive;
+import io.github.atomixspring.internal.spring.injection.InjectablePrimitive;
 
 /**
  * Creates the topics and task queues to which annotated methods listen.

@@ -18,7 +18,7 @@ package io.github.atomixspring.spring.messaging;
 
 import java.lang.reflect.Type;
 
-import io.github.atomixspring.spring.annotation.ElementTypes;
+import io.github.atomixspring.internal.spring.injection.ElementTypes;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
 import org.springframework.core.ResolvableType;

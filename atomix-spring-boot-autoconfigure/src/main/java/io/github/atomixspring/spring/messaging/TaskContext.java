@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.Switches;
-import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import org.apache.commons.logging.Log;

@@ -18,7 +18,7 @@ package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
 
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.spring.fencing.ExactlyOnce;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
-import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.messaging.Task;
+import io.github.atomixspring.spring.election.LeaderGuard;
 
 /**
  * Does a task, perhaps on threads of its own.

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.task.TaskDelivery;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.messaging.Task;
 
 /**

@@ -19,8 +19,8 @@ package io.github.atomixspring.spring.metrics;
 import java.util.EnumMap;
 import java.util.Map;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionListener;

@@ -15,8 +15,8 @@
  */
 
 /**
- * Micrometer meters of a node. The meters of caches, jobs and tasks belong beside those
- * features instead.
+ * Micrometer meters of a node. The meters of caches, elections, jobs and tasks belong to
+ * those features.
  */
 @NullMarked
 package io.github.atomixspring.spring.metrics;

@@ -29,10 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Creates a Micrometer observation for each call that the application makes to the
  * cluster. Its parent is the current observation of the calling thread. The calls that
  * Atomix makes for its own purposes never begin a trace.
- *
- * @since 0.1.0
  */
-public class AtomixObservations implements OperationObserver {
+class AtomixObservations implements OperationObserver {
 
 	private static final AtomixCallConvention DEFAULT_CONVENTION = new DefaultAtomixCallConvention();
 
@@ -58,7 +56,7 @@ public class AtomixObservations implements OperationObserver {
 	 * @param convention names and tags the observations. If it is null, the registry's
 	 * global convention applies, or else the default one
 	 */
-	public AtomixObservations(ObservationRegistry registry, @Nullable AtomixCallConvention convention) {
+	AtomixObservations(ObservationRegistry registry, @Nullable AtomixCallConvention convention) {
 		this.registry = registry;
 		this.convention = convention;
 	}

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.rabbit;
 
-import io.github.atomixspring.internal.spring.rabbit.OutageAdvice;
 import io.github.atomixspring.spring.messaging.ClusterOutage;
 
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;

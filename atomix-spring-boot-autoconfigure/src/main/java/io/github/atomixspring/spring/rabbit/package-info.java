@@ -15,7 +15,8 @@
  */
 
 /**
- * Support for RabbitMQ listeners, which needs Spring AMQP.
+ * Lets the listeners of Spring AMQP wait for an unavailable cluster, instead of giving up
+ * on a message.
  */
 @NullMarked
 package io.github.atomixspring.spring.rabbit;

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.problem.StartupDelay;
+import io.github.atomixspring.internal.support.StartupDelay;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

@@ -62,10 +62,8 @@ import org.springframework.util.ReflectionUtils;
  * <p>
  * When a Spring Cloud refresh reinitializes or replaces a bean, its jobs continue with
  * the newly resolved values of their annotations.
- *
- * @since 0.1.0
  */
-public class ClusterScheduledBeanPostProcessor
+class ClusterScheduledBeanPostProcessor
 		implements MergedBeanDefinitionPostProcessor, SmartInstantiationAwareBeanPostProcessor,
 		SmartInitializingSingleton, SchedulingConfigurer, SmartApplicationListener {
 
@@ -106,7 +104,7 @@ public class ClusterScheduledBeanPostProcessor
 	 * @param jobs supplies the jobs once all singletons have been created
 	 * @param beanFactory the factory of the beans
 	 */
-	public ClusterScheduledBeanPostProcessor(Supplier<ClusterJobs> jobs, ConfigurableBeanFactory beanFactory) {
+	ClusterScheduledBeanPostProcessor(Supplier<ClusterJobs> jobs, ConfigurableBeanFactory beanFactory) {
 		this.jobs = jobs;
 		this.beanFactory = beanFactory;
 		this.setup = new SchedulingSetup(beanFactory, this.localTasks);
@@ -116,7 +114,7 @@ public class ClusterScheduledBeanPostProcessor
 	 * Returns whether beans of a type have jobs.
 	 * @return whether a method has the annotation
 	 */
-	public static boolean hasJobs(Class<?> type) {
+	static boolean hasJobs(Class<?> type) {
 		return !methods(type).isEmpty();
 	}
 

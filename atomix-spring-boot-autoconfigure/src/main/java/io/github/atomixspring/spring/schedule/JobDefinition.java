@@ -18,7 +18,7 @@ package io.github.atomixspring.spring.schedule;
 
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.spring.fencing.ExactlyOnce;
 import org.jspecify.annotations.Nullable;
 
 /**

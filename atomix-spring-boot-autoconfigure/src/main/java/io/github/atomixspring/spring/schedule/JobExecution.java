@@ -18,7 +18,7 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Instant;
 
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 import io.github.atomixspring.internal.spring.TimeTexts;
-import io.github.atomixspring.internal.text.StackTraceText;
+import io.github.atomixspring.internal.support.StackTraceText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;

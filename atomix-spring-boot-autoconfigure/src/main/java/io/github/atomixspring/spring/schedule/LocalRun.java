@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkScope;
-import io.github.atomixspring.internal.text.StackTraceText;
+import io.github.atomixspring.internal.support.StackTraceText;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;

@@ -26,11 +26,11 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.CallerContext;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
-import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;

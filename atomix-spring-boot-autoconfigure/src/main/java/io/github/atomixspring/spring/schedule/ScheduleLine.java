@@ -22,7 +22,6 @@ import java.time.ZoneId;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.spring.TimeTexts;
-import io.github.atomixspring.internal.spring.export.JsonLine;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.jspecify.annotations.Nullable;

@@ -21,8 +21,8 @@ import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import io.github.atomixspring.spring.fencing.ExactlyOnce;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

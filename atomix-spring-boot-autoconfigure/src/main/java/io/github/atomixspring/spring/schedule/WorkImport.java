@@ -26,11 +26,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.internal.runtime.Waits;
-import io.github.atomixspring.internal.spring.export.JsonLine;
-import io.github.atomixspring.internal.spring.export.JsonLines;
-import io.github.atomixspring.internal.spring.export.TaskLine;
-import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.primitive.AtomixException;

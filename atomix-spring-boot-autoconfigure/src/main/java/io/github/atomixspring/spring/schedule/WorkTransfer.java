@@ -29,10 +29,8 @@ import java.util.Iterator;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.internal.runtime.Waits;
-import io.github.atomixspring.internal.spring.export.JsonLine;
-import io.github.atomixspring.internal.spring.export.TaskLine;
-import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 

@@ -15,8 +15,7 @@
  */
 
 /**
- * Locks of ShedLock over a distributed map. Only the adapter to that library belongs
- * here.
+ * Locks of ShedLock over a distributed map.
  */
 @NullMarked
 package io.github.atomixspring.spring.shedlock;

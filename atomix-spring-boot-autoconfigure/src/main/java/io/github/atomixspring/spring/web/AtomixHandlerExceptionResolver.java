@@ -32,10 +32,8 @@ import org.springframework.web.servlet.ModelAndView;
  * Maps the exceptions for a rejected call, a lock that was not acquired and an
  * unavailable cluster to HTTP statuses in Spring MVC. It has the lowest precedence, so
  * any exception handler of the application overrides it.
- *
- * @since 0.1.0
  */
-public final class AtomixHandlerExceptionResolver implements HandlerExceptionResolver, Ordered {
+final class AtomixHandlerExceptionResolver implements HandlerExceptionResolver, Ordered {
 
 	private final LogThrottle outageWarnings = ErrorStatus.newThrottle();
 

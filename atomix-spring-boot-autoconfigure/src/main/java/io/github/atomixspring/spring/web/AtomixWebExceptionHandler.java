@@ -29,10 +29,8 @@ import org.springframework.web.server.WebExceptionHandler;
  * Maps the exceptions for a rejected call, a lock that was not acquired and an
  * unavailable cluster to HTTP statuses in Spring WebFlux. It passes on a
  * {@link ResponseStatusException}, so that the usual handler renders the error.
- *
- * @since 0.1.0
  */
-public final class AtomixWebExceptionHandler implements WebExceptionHandler, Ordered {
+final class AtomixWebExceptionHandler implements WebExceptionHandler, Ordered {
 
 	/**
 	 * The order of Spring Boot's error handler, before which this one is registered. The

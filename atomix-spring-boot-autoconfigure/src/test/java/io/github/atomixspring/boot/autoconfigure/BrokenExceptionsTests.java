@@ -19,13 +19,13 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.messaging.ListenerContainer;
 import io.github.atomixspring.spring.messaging.MessageListeners;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;

@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.collection.DistributedMultimap;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.group.DistributedGroup;
@@ -32,6 +31,7 @@ import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.spring.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.sync.DistributedCountDownLatch;

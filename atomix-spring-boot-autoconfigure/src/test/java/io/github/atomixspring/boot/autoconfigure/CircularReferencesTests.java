@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 import com.example.library.LibraryListener;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.annotation.TaskListener;
@@ -32,6 +31,7 @@ import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.messaging.ListenerContainer;
 import io.github.atomixspring.spring.messaging.MessageListeners;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;

@@ -17,18 +17,18 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.actuate.AtomixEndpointAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.actuate.AtomixInfoContributorAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.metrics.AtomixElectionMetricsAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.metrics.AtomixMetricsAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.observation.AtomixObservationAutoConfiguration;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
+import io.github.atomixspring.spring.actuate.AtomixEndpointAutoConfiguration;
 import io.github.atomixspring.spring.actuate.AtomixInfoContributor;
+import io.github.atomixspring.spring.actuate.AtomixInfoContributorAutoConfiguration;
+import io.github.atomixspring.spring.election.AtomixElectionMetricsAutoConfiguration;
+import io.github.atomixspring.spring.election.ElectionMetrics;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.spring.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
-import io.github.atomixspring.spring.metrics.ElectionMetrics;
+import io.github.atomixspring.spring.metrics.AtomixMetricsAutoConfiguration;
+import io.github.atomixspring.spring.observation.AtomixObservationAutoConfiguration;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.spring.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;

@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.jdbc.RegistryPool;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;

@@ -23,11 +23,11 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.node.ApplicationReadiness;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.OutagePolicy;
+import io.github.atomixspring.spring.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.spring.testing.WithNode;
 import org.junit.jupiter.api.AfterAll;

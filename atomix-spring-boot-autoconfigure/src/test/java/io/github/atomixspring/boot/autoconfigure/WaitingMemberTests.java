@@ -20,11 +20,11 @@ import java.nio.file.Path;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.github.atomixspring.testing.FreePorts;

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.election.DistributedLeaderElection;
+import io.github.atomixspring.internal.spring.BackupDirectory;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.UnavailableException;

@@ -31,7 +31,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.spring.actuate.web.DefaultWebExtension;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;

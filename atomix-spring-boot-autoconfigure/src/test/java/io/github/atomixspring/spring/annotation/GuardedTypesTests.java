@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.spring.election.LeaderOnlyBeanPostProcessor;
+import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.messaging.MessageListenerBeanPostProcessor;
 import org.junit.jupiter.api.Test;
 

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
-import io.github.atomixspring.internal.spring.cache.CacheStore;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.Cable;

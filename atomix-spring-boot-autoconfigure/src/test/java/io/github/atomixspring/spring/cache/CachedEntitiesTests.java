@@ -25,8 +25,6 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
-import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
 import io.github.atomixspring.internal.spring.jpa.OpenRequest;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.OneMember;

@@ -24,12 +24,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.cache.local.Evictions.Eviction;
 import io.github.atomixspring.internal.spring.jpa.OpenRequest;
 import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
+import io.github.atomixspring.spring.cache.Evictions.Eviction;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.hibernate.engine.spi.SessionImplementor;

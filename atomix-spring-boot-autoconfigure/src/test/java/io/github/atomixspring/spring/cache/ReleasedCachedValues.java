@@ -31,7 +31,6 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
 import io.github.atomixspring.spring.testing.OneMember;
 
 import org.springframework.cache.CacheManager;

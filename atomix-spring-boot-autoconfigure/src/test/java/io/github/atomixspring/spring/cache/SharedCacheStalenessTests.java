@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
-import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
 import io.github.atomixspring.map.DistributedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -38,7 +38,6 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.primitive.Registration;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;

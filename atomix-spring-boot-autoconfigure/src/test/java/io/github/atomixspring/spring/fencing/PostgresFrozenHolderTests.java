@@ -34,8 +34,6 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.primitive.Registration;

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Random;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;

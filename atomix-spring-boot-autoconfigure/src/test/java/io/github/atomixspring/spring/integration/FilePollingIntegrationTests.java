@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.TestNodes;
-import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;

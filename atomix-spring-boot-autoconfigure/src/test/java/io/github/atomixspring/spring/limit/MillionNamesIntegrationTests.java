@@ -29,13 +29,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.internal.ratelimit.RateSlots;
+import io.github.atomixspring.internal.bridge.RateSlots;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import io.github.atomixspring.spring.testing.WithNode;

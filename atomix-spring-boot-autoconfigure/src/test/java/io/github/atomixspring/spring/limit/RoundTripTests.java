@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
-import io.github.atomixspring.internal.ratelimit.PermitSource;
+import io.github.atomixspring.internal.bridge.PermitSource;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;

@@ -31,12 +31,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.testing.Cable;

@@ -33,10 +33,10 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.testing.OneMember;
 import io.github.atomixspring.spring.testing.WithNode;

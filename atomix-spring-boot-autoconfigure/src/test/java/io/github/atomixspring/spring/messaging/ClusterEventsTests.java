@@ -31,7 +31,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.spring.events.ClusteredListeners;
 import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.UnavailableException;

@@ -20,11 +20,11 @@ import java.time.Instant;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobInfo;
 import io.github.atomixspring.spring.schedule.JobSchedule;

@@ -25,7 +25,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.tasks.AtomixTasksAutoConfiguration;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;

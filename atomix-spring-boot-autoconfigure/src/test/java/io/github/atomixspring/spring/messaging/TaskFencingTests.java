@@ -27,8 +27,7 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
-import io.github.atomixspring.internal.task.TaskDelivery;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
@@ -38,6 +37,7 @@ import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import org.junit.jupiter.api.AfterAll;

@@ -27,7 +27,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.internal.task.TaskDelivery;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;

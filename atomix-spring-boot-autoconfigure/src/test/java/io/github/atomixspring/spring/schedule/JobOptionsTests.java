@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

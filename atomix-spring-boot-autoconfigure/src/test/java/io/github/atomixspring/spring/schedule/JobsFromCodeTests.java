@@ -37,7 +37,6 @@ import java.util.stream.Stream;
 
 import com.sun.management.ThreadMXBean;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.testing.OneMember;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -24,9 +24,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.internal.session.PrimitiveSession;
-import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.UnavailableException;

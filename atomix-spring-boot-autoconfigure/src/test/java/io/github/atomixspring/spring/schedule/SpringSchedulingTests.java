@@ -33,7 +33,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.task.TaskTransfer;
+import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.messaging.AsyncDistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueAdmin;

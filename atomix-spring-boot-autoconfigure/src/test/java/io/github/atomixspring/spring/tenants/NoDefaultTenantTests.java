@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.fencing.AtomixExactlyOnceAutoConfiguration;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.spring.fencing.FenceDatabase;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -27,8 +27,6 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.primitive.Registration;
@@ -36,6 +34,8 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
+import io.github.atomixspring.spring.fencing.AtomixExactlyOnceAutoConfiguration;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;

@@ -23,10 +23,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.AtomixElectionAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.AtomixLimitAdviceAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.AtomixListenerAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.AtomixLockAutoConfiguration;
+import io.github.atomixspring.spring.election.AtomixElectionAutoConfiguration;
+import io.github.atomixspring.spring.limit.AtomixLimitAdviceAutoConfiguration;
+import io.github.atomixspring.spring.lock.AtomixLockAutoConfiguration;
+import io.github.atomixspring.spring.messaging.AtomixListenerAutoConfiguration;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 

@@ -17,7 +17,7 @@
 package io.github.atomixspring.spring.messaging
 
 import io.github.atomixspring.Atomix
-import io.github.atomixspring.boot.autoconfigure.tasks.AtomixReactiveTransactionAutoConfiguration
+import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixReactiveTransactionAutoConfiguration
 import io.github.atomixspring.messaging.TaskOptions
 import io.github.atomixspring.messaging.TaskState
 import kotlinx.coroutines.CompletableDeferred

@@ -19,7 +19,7 @@ package io.github.atomixspring.boot.test;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -25,14 +25,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.task.TaskTransfer;
+import io.github.atomixspring.internal.bridge.TaskTransfer;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobExecution;
 import io.github.atomixspring.spring.schedule.JobInfo;

@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.net.calls;
 
 import io.github.atomixspring.internal.peer.PeerText;
-import io.github.atomixspring.internal.text.Texts;
+import io.github.atomixspring.internal.support.Texts;
 
 /**
  * Answers a {@link ChangeRequest} or a {@link ReturnRequest}.

@@ -18,10 +18,10 @@ package io.github.atomixspring.internal.net.session;
 
 import java.util.List;
 
-import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.TermReport;
+import io.github.atomixspring.internal.support.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**

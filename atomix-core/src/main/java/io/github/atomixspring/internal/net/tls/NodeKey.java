@@ -40,7 +40,7 @@ import javax.security.auth.x500.X500Principal;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.support.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.ratis.replication;
 
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.problem.Problem;
+import io.github.atomixspring.internal.support.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -20,8 +20,8 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
+import io.github.atomixspring.internal.spring.ConditionalOnSwitch;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
 import io.github.atomixspring.spring.cache.CacheCodecs;

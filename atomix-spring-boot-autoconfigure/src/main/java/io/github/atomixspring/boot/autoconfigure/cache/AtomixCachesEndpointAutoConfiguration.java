@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
-import io.github.atomixspring.internal.spring.actuate.CoherentCachesEndpoint;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

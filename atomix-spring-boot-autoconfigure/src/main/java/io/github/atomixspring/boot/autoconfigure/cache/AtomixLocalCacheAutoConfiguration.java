@@ -23,16 +23,15 @@ import java.util.Set;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
+import io.github.atomixspring.internal.spring.ConditionalOnSwitch;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.cache.ReadScopes;
-import io.github.atomixspring.internal.spring.cache.wrapper.CoherentCacheManagerUnwrapper;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
+import io.github.atomixspring.spring.cache.ReadScopes;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

@@ -20,8 +20,8 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheOptions;
 import io.github.atomixspring.spring.cache.CacheCodecs;

@@ -15,8 +15,8 @@
  */
 
 /**
- * Auto-configuration for a registry in a database. It chooses the database and creates
- * the tables, also for the archive and the outbox.
+ * Auto-configuration for the registry, the archive and the outbox in a database. It
+ * chooses the database and creates the tables.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.jdbc;

@@ -34,7 +34,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * variable writes the key {@code pdf-printers} as {@code PDFPRINTERS}. The binder applies
  * it to that key, but would also bind the key {@code pdfprinters}.
  */
-public final class VariableKeys {
+final class VariableKeys {
 
 	private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
@@ -45,7 +45,7 @@ public final class VariableKeys {
 	 * Returns whether the binder is at an entry under {@code atomix} that only a variable
 	 * spells this way, and a file spells differently.
 	 */
-	public static boolean isDuplicate(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+	static boolean isDuplicate(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
 		// The properties of a bean have a getter, and entries have none.
 		if (target.getValue() != null || context.getDepth() == 0 || !PropertyNames.ROOT.isAncestorOf(name)
 				|| names(context, true).noneMatch((variable) -> name.equals(variable) || name.isAncestorOf(variable))) {

@@ -27,7 +27,7 @@ import org.springframework.util.ClassUtils;
 /**
  * The advisors of a bean among which a guard finds its place.
  */
-public final class AdvisorOrder {
+final class AdvisorOrder {
 
 	private static final List<String> SECURITY = List.of("org.springframework.security.");
 
@@ -44,7 +44,7 @@ public final class AdvisorOrder {
 	 * @param advisors the advisors, from the outside to the inside
 	 * @return the index
 	 */
-	public static int position(Advisor[] advisors) {
+	static int position(Advisor[] advisors) {
 		int position = 0;
 		for (int i = 0; i < advisors.length && !isOf(advisors[i], RESOURCES); i++) {
 			if (isOf(advisors[i], SECURITY)) {

@@ -28,7 +28,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * <p>
  * It must be the last post-processor.
  */
-public final class EarlyProxyRestorer implements BeanPostProcessor {
+final class EarlyProxyRestorer implements BeanPostProcessor {
 
 	private final Map<String, Replacement> replacements = new ConcurrentHashMap<>();
 
@@ -36,7 +36,7 @@ public final class EarlyProxyRestorer implements BeanPostProcessor {
 	 * Replaces a bean with its early proxy, until this post-processor has its turn.
 	 * @return the proxy
 	 */
-	public Object replace(Object bean, Object proxy, String beanName) {
+	Object replace(Object bean, Object proxy, String beanName) {
 		if (proxy != bean) {
 			this.replacements.put(beanName, new Replacement(bean, proxy));
 		}

@@ -30,8 +30,7 @@ import org.springframework.aop.ProxyMethodInvocation;
  *
  * @param delegate the call
  */
-public record NestedInvocation(ProxyMethodInvocation delegate,
-		MethodInterceptor guard) implements ProxyMethodInvocation {
+record NestedInvocation(ProxyMethodInvocation delegate, MethodInterceptor guard) implements ProxyMethodInvocation {
 
 	@Override
 	public @Nullable Object proceed() throws Throwable {

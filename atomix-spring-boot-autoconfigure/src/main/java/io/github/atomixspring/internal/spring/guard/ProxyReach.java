@@ -35,7 +35,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Refuses guards on methods whose calls do not pass the proxy of their bean.
  */
-public final class ProxyReach {
+final class ProxyReach {
 
 	private static final List<String> LIFECYCLE_ANNOTATIONS = List.of("jakarta.annotation.PostConstruct",
 			"jakarta.annotation.PreDestroy");
@@ -74,7 +74,7 @@ public final class ProxyReach {
 	 * @param type the class of the bean
 	 * @param guards a guard of each method
 	 */
-	public static void checkInterfaces(Object proxy, Class<?> type, List<? extends GuardedMethod<?>> guards) {
+	static void checkInterfaces(Object proxy, Class<?> type, List<? extends GuardedMethod<?>> guards) {
 		if (!AopUtils.isJdkDynamicProxy(proxy)) {
 			return;
 		}

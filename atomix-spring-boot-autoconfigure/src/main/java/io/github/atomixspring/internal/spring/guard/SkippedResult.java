@@ -42,7 +42,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
 /**
  * What a method returns that was not called.
  */
-public final class SkippedResult {
+final class SkippedResult {
 
 	private SkippedResult() {
 	}
@@ -52,7 +52,7 @@ public final class SkippedResult {
 	 * @param type the return type, not primitive
 	 * @return the empty value, null where the type has none
 	 */
-	public static @Nullable Object of(Class<?> type) {
+	static @Nullable Object of(Class<?> type) {
 		if (type == Optional.class) {
 			return Optional.empty();
 		}

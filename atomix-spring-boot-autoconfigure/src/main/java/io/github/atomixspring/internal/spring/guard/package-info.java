@@ -15,8 +15,9 @@
  */
 
 /**
- * The advice for methods that run only under a lock, on the leader or within a limit. The
- * annotations and their post-processors are in {@code spring.annotation}.
+ * What the advice for locks, leaders and limits has in common: finding annotated methods,
+ * evaluating names, and running a method with a permit. Each feature has its own
+ * {@code Guard}.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.guard;

@@ -27,7 +27,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
 import org.springframework.util.ReflectionUtils;

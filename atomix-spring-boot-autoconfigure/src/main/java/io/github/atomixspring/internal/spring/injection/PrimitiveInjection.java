@@ -22,7 +22,6 @@ import java.util.concurrent.locks.Lock;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.diagnostics.Placeholders;
 import io.github.atomixspring.primitive.DistributedPrimitive;
-import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Primitive;
 

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.reflect.HibernateProxies;
+import io.github.atomixspring.internal.support.HibernateProxies;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;

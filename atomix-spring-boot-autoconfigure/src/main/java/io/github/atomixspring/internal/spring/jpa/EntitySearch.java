@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import io.github.atomixspring.internal.reflect.HibernateProxies;
-import io.github.atomixspring.internal.reflect.ObjectGraphs;
+import io.github.atomixspring.internal.support.HibernateProxies;
+import io.github.atomixspring.internal.support.ObjectGraphs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

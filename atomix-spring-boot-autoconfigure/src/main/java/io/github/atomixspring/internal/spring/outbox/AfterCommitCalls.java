@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
+import io.github.atomixspring.internal.bridge.CallerTransaction;
+import io.github.atomixspring.internal.bridge.CallerTransaction.WaitPolicy;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
-import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.internal.task.CallerTransaction;
-import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

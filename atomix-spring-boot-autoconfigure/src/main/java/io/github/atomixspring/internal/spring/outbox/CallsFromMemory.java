@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.task.OutboxCall;
 
 /**
  * Keeps an instance that takes no work from forwarding the rows from before its start. It

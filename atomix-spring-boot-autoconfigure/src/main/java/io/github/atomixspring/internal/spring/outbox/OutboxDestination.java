@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.transaction.Transaction;
 
 /**

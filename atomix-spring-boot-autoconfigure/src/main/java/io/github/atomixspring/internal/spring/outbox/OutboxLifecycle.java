@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 

@@ -25,8 +25,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

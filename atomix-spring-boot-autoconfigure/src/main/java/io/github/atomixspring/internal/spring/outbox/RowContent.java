@@ -24,7 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -29,10 +29,10 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.jdbc.ManagedDataSource;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
-import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.ConnectionCallback;

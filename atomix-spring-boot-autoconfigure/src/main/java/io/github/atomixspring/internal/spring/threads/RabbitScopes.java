@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.spring.threads;
 
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.rabbit.AdviceChain;
 import org.aopalliance.aop.Advice;
 
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;

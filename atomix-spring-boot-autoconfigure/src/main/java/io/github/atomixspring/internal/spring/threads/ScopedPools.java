@@ -35,7 +35,7 @@ import org.springframework.core.SmartClassLoader;
  * This class is also the loader of that proxy, since Spring cannot define a subclass of
  * one of the JDK's classes in the application's loader. Spring calls it by reflection.
  */
-public final class ScopedPools extends ClassLoader implements SmartClassLoader {
+final class ScopedPools extends ClassLoader implements SmartClassLoader {
 
 	private static final ScopedPools LOADER = new ScopedPools();
 

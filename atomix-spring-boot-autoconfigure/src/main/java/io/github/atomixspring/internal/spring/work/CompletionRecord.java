@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The row which says that one task or tick is done. It commits with what the method
- * writes. {@code internal.spring.fencing.ExactlyOnce} implements this.
+ * writes. {@code spring.fencing.ExactlyOnce} implements this.
  */
 public interface CompletionRecord {
 

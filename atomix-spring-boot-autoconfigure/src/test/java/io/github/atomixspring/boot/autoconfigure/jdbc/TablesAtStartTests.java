@@ -25,10 +25,10 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import org.junit.jupiter.api.Tag;

@@ -17,13 +17,13 @@
 package io.github.atomixspring.internal.spring.diagnostics;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -33,16 +33,16 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;

@@ -36,7 +36,7 @@ import io.github.atomixspring.internal.spring.jpa.Subjects.Write;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
+import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

@@ -33,7 +33,7 @@ import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.internal.spring.jpa.SessionTargetTests.Stock;
 import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
+import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

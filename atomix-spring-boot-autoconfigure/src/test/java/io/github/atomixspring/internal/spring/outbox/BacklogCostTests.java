@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

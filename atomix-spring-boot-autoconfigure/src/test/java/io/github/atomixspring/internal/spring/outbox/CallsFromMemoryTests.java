@@ -18,9 +18,9 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
-import io.github.atomixspring.internal.task.OutboxCall;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -26,8 +26,8 @@ import java.util.Queue;
 import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.OutboxTransaction;
 import io.github.atomixspring.internal.runtime.EventLoop;
-import io.github.atomixspring.internal.task.OutboxTransaction;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionResult;

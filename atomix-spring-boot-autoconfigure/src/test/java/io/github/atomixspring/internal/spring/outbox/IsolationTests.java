@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;

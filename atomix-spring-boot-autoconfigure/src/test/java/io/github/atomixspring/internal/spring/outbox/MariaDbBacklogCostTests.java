@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.Collections;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

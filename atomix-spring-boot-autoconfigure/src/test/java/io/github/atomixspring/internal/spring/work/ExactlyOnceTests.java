@@ -25,14 +25,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.spring.fencing.FenceDatabase;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;

@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 
 import com.mysql.cj.jdbc.JdbcConnection;
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.spring.fencing.NetworkTimeout;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.FenceTable;
+import io.github.atomixspring.spring.fencing.NetworkTimeout;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;

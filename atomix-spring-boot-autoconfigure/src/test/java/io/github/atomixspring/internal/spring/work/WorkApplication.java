@@ -24,10 +24,10 @@ import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.spring.jpa.Bank;
+import io.github.atomixspring.spring.fencing.AtomixExactlyOnceAutoConfiguration;
+import io.github.atomixspring.spring.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;

@@ -25,8 +25,8 @@ import io.github.atomixspring.faults.bank.Breakpoint;
 import io.github.atomixspring.faults.ledger.Ledger;
 import io.github.atomixspring.faults.ledger.LedgerApplication;
 import io.github.atomixspring.faults.ledger.LocalRegions;
-import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.messaging.TaskQueueSummary;
+import io.github.atomixspring.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 
 import org.springframework.boot.WebApplicationType;
