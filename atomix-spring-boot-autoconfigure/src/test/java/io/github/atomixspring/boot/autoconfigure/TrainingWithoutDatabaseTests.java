@@ -200,7 +200,7 @@ class TrainingWithoutDatabaseTests {
 		Class<?>[] all = ImportCandidates.load(AutoConfiguration.class, null)
 			.getCandidates()
 			.stream()
-			.filter((name) -> name.startsWith(AtomixProperties.class.getPackageName()) && !name.contains(".discovery."))
+			.filter((name) -> name.startsWith("io.github.atomixspring.") && !name.contains(".discovery."))
 			.map((name) -> ClassUtils.resolveClassName(name, null))
 			.toArray(Class<?>[]::new);
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(all))

@@ -33,9 +33,10 @@ import org.springframework.core.SmartClassLoader;
  * together, nor find a canceled one in its queue.
  * <p>
  * This class is also the loader of that proxy, since Spring cannot define a subclass of
- * one of the JDK's classes in the application's loader. Spring calls it by reflection.
+ * one of the JDK's classes in the application's loader. It is public because Spring calls
+ * it by reflection.
  */
-final class ScopedPools extends ClassLoader implements SmartClassLoader {
+public final class ScopedPools extends ClassLoader implements SmartClassLoader {
 
 	private static final ScopedPools LOADER = new ScopedPools();
 

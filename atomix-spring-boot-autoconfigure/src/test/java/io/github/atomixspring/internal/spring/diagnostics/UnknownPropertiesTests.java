@@ -273,7 +273,8 @@ class UnknownPropertiesTests {
 
 			@Override
 			protected boolean isEligibleForOverriding(String name) {
-				return name.startsWith("io.github.atomixspring.boot.");
+				return name.startsWith("io.github.atomixspring.boot.")
+						|| name.matches("io.github.atomixspring.spring.*Properties.*");
 			}
 
 			@Override
