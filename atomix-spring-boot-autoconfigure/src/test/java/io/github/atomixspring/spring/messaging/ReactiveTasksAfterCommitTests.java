@@ -217,7 +217,9 @@ class ReactiveTasksAfterCommitTests {
 			Disposable subscription = this.service.mono(() -> submitting("early").then(Mono.fromRunnable(() -> {
 				gate.acquireUninterruptibly();
 				Thread.interrupted();
-				late.complete(submit("late"));
+				submit("late");
+				Mono.fromFuture(CompletableFuture.completedFuture("price")).block(TIMEOUT);
+				late.complete(submit("after another subscription"));
 			}).subscribeOn(Schedulers.boundedElastic()))).subscribe();
 			await().until(gate::hasQueuedThreads);
 			// H2 rolls back on the calling thread.

@@ -40,8 +40,12 @@ import reactor.util.context.Context;
 
 /**
  * Wraps Reactor's operators, so that each signal binds the {@link ReactiveScope} of its
- * subscriber. Reactor's own propagation would need another library, and would also change
- * all other thread-local values of the application.
+ * subscriber. Without that, a plain call of {@code submit} with {@code afterCommit()} in
+ * an operator would send the task of a transaction that is rolled back.
+ * <p>
+ * Reactor's own propagation only reaches such a call in its automatic mode, which has one
+ * switch for all thread-local values in the JVM. With Spring Security, it gives the
+ * caller's login to background work, and hides it above a {@code contextWrite}.
  * <p>
  * Wrapping each operator of a chain that a loop has built could overflow the stack. So a
  * synchronous operator that {@link OperatorChains} attributes to a loop is not wrapped.
