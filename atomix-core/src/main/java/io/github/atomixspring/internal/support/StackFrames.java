@@ -27,7 +27,9 @@ import java.util.regex.Pattern;
 
 /**
  * Prints the frames that fit into a stack trace. The packages of the application are not
- * known, so all organizations take turns, and the usual frameworks get fewer of them.
+ * known, so all organizations take turns, and the usual frameworks get fewer of them. A
+ * trace that is just cut off would lose the application's frame, which comes about 50th
+ * when a commit fails in Hibernate.
  */
 final class StackFrames {
 
