@@ -16,167 +16,75 @@
 
 package io.github.atomixspring.internal.storage;
 
-import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.PrettyPrinter;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The JSON of {@link NodeMetadata}. It uses Jackson's streaming API, because data binding
- * would load 500 classes at each start for this one file.
+ * The JSON of {@link NodeMetadata}. A value of another type is damage, so none is
+ * converted.
  */
 final class MetadataJson {
 
-	private static final JsonFactory FACTORY = new JsonFactory();
+	private static final JsonMapper MAPPER = JsonMapper.builder()
+		.enable(SerializationFeature.INDENT_OUTPUT)
+		.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+		.withCoercionConfigDefaults((coercions) -> EnumSet.allOf(CoercionInputShape.class)
+			.forEach((shape) -> coercions.setCoercion(shape, CoercionAction.Fail)))
+		.withConfigOverride(PeerInfo.class, (peer) -> peer.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)))
+		.build();
 
-	private final Map<?, ?> fields;
-
-	private MetadataJson(Map<?, ?> fields) {
-		this.fields = fields;
+	private MetadataJson() {
 	}
 
 	static byte[] write(NodeMetadata metadata) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (JsonGenerator json = FACTORY.createGenerator(new Indented(), bytes)) {
-			json.writeStartObject()
-				.writeNumberProperty("format", metadata.format())
-				.writeStringProperty("cluster", metadata.cluster())
-				.writeStringProperty("clusterId", metadata.clusterId())
-				.writeStringProperty("node", metadata.node())
-				.writeStringProperty("peer", metadata.peer())
-				.writeStringProperty("phase", metadata.phase().name())
-				.writeBooleanProperty("started", metadata.started())
-				.writeArrayPropertyStart("peers");
-			for (PeerInfo peer : metadata.peers()) {
-				json.writeStartArray()
-					.writeString(peer.id())
-					.writeString(peer.address())
-					.writeBoolean(peer.listener())
-					.writeEndArray();
-			}
-			json.writeEndArray()
-				.writeNumberProperty("partitions", metadata.partitions())
-				.writeNumberProperty("level", metadata.level())
-				.writeNumberProperty("role", metadata.role())
-				.writeEndObject();
-		}
-		return bytes.toByteArray();
+		return MAPPER.writeValueAsBytes(metadata);
 	}
 
 	/**
-	 * Parses a file without interpreting its fields, which a newer format may change.
-	 * @throws IllegalArgumentException if the bytes are not one JSON object
+	 * Reads only the version of the format, since a newer one may change all other
+	 * fields.
+	 * @throws IllegalArgumentException if the bytes are not a JSON object
 	 */
-	static MetadataJson parse(byte[] bytes) {
-		try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes)) {
-			if (parser.nextToken() != null && readValue(parser) instanceof Map<?, ?> fields
-					&& parser.nextToken() == null) {
-				return new MetadataJson(fields);
-			}
-			throw new IllegalArgumentException("The content is not one JSON object");
-		}
-		catch (JacksonException ex) {
-			throw new IllegalArgumentException("The content is not JSON", ex);
-		}
-	}
-
-	private static @Nullable Object readValue(JsonParser parser) {
-		return switch (parser.currentToken()) {
-			case START_OBJECT -> {
-				Map<String, @Nullable Object> fields = new HashMap<>();
-				for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-					parser.nextToken();
-					fields.put(name, readValue(parser));
-				}
-				yield fields;
-			}
-			case START_ARRAY -> {
-				List<@Nullable Object> elements = new ArrayList<>();
-				while (parser.nextToken() != JsonToken.END_ARRAY) {
-					elements.add(readValue(parser));
-				}
-				yield elements;
-			}
-			case VALUE_STRING -> parser.getString();
-			case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
-			case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
-			default -> null;
-		};
+	static int format(byte[] bytes) {
+		return bind(bytes, Header.class).format();
 	}
 
 	/**
-	 * Returns the version of the format.
-	 * @throws IllegalArgumentException if there is none
-	 */
-	int format() {
-		return required(this.fields.get("format"), Integer.class, "format");
-	}
-
-	/**
-	 * Interprets the fields. Those that earlier releases did not write are zero.
+	 * Reads all fields. Those that earlier releases did not write are zero.
 	 * @throws IllegalArgumentException if one is missing or has a wrong value
 	 */
-	NodeMetadata toMetadata() {
-		NodeMetadata.Phase phase = NodeMetadata.Phase.valueOf(text("phase"));
-		if (format() < 1) {
-			throw new IllegalArgumentException("There is no format " + format());
+	static NodeMetadata read(byte[] bytes) {
+		NodeMetadata read = bind(bytes, NodeMetadata.class);
+		if (read.format() < 1 || (read.clusterId() == null && read.phase() != NodeMetadata.Phase.NEW)
+				|| Stream.of(read.cluster(), read.node(), read.peer(), read.phase()).anyMatch(Objects::isNull)) {
+			throw new IllegalArgumentException("A field is missing or invalid in " + read);
 		}
-		String clusterId = (phase == NodeMetadata.Phase.NEW && this.fields.get("clusterId") == null) ? null
-				: text("clusterId");
-		List<?> peers = required(this.fields.get("peers"), List.class, "peers");
-		return new NodeMetadata(format(), text("cluster"), clusterId, text("node"), text("peer"), phase,
-				optional("started", Boolean.class, false), peers.stream().map(MetadataJson::toPeer).toList(),
-				optional("partitions", Integer.class, 0), optional("level", Integer.class, 0),
-				optional("role", Integer.class, 0));
+		return read;
 	}
 
-	private static PeerInfo toPeer(@Nullable Object value) {
-		List<?> parts = required(value, List.class, "peers");
-		if (parts.size() < 2) {
-			throw new IllegalArgumentException("The peer " + parts + " is incomplete");
+	private static <T> T bind(byte[] bytes, Class<T> type) {
+		try {
+			return Optional.ofNullable(MAPPER.readValue(bytes, type))
+				.orElseThrow(() -> new IllegalArgumentException("The content is null"));
 		}
-		return new PeerInfo(required(parts.get(0), String.class, "peers"),
-				required(parts.get(1), String.class, "peers"),
-				parts.size() > 2 && required(parts.get(2), Boolean.class, "peers"));
-	}
-
-	private String text(String name) {
-		return required(this.fields.get(name), String.class, name);
-	}
-
-	private <T> T optional(String name, Class<T> type, T absent) {
-		return required(Objects.<Object>requireNonNullElse(this.fields.get(name), absent), type, name);
-	}
-
-	private static <T> T required(@Nullable Object value, Class<T> type, String name) {
-		if (value == null || !type.isInstance(value)) {
-			throw new IllegalArgumentException("The field '" + name + "' has the invalid value " + value);
+		catch (JacksonException ex) {
+			throw new IllegalArgumentException("The content is not the JSON of a directory", ex);
 		}
-		return type.cast(value);
 	}
 
-	private static final class Indented extends ObjectWriteContext.Base {
-
-		@Override
-		public PrettyPrinter getPrettyPrinter() {
-			return new DefaultPrettyPrinter();
-		}
-
+	private record Header(int format) {
 	}
 
 }

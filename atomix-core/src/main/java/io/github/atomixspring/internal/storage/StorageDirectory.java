@@ -302,14 +302,13 @@ public final class StorageDirectory implements AutoCloseable {
 			return null;
 		}
 		try {
-			MetadataJson json = MetadataJson.parse(bytes);
-			int format = json.format();
+			int format = MetadataJson.format(bytes);
 			if (format > NodeMetadata.FORMAT) {
 				throw new StorageException(directory, "has the format " + format
 						+ " of a newer release; this release supports " + NodeMetadata.FORMAT, "Use the newer release",
 						null);
 			}
-			return json.toMetadata();
+			return MetadataJson.read(bytes);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new StorageException(file, "is damaged", StorageFailures.REPLACE, ex);

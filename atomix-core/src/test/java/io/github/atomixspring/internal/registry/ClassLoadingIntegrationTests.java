@@ -65,10 +65,10 @@ class ClassLoadingIntegrationTests {
 	}
 
 	@Test
-	void memberWithoutJsonValuesStartsAndRestartsWithoutJsonMapperOrCbor(@TempDir Path directory) throws Exception {
-		assertNothingIsLoaded(PlainMember.class, directory, "tools.jackson.databind.ObjectMapper",
-				(name) -> (name.startsWith("tools.jackson.databind.") && name.contains("Mapper"))
-						|| name.startsWith("tools.jackson.dataformat."));
+	void memberWithoutJsonValuesStartsAndRestartsWithoutTheirMappersOrCbor(@TempDir Path directory) throws Exception {
+		String mappers = "io.github.atomixspring.codec.JsonMappers";
+		assertNothingIsLoaded(PlainMember.class, directory, mappers,
+				(name) -> name.equals(mappers) || name.startsWith("tools.jackson.dataformat."));
 	}
 
 	private static void assertNothingIsLoaded(Class<? extends Runnable> scenario, Path directory, String example,

@@ -61,7 +61,7 @@ class MetadataJsonTests {
 	@Test
 	void newDirectoryHasNoClusterIdAndNoPeers() {
 		NodeMetadata created = NodeMetadata.create("c", "a", "a@1", 1);
-		assertThat(MetadataJson.parse(MetadataJson.write(created)).toMetadata()).isEqualTo(created);
+		assertThat(MetadataJson.read(MetadataJson.write(created))).isEqualTo(created);
 	}
 
 	@Test
@@ -69,6 +69,22 @@ class MetadataJsonTests {
 		assertThat(read("""
 				{"format": 1, "cluster": "c", "node": "a", "peer": "a@1", "phase": "NEW", "peers": [],
 				 "unknown": {"nested": [1.5, null, {}]}}""")).isEqualTo(NodeMetadata.create("c", "a", "a@1", 1));
+	}
+
+	@Test
+	void peerWithoutItsThirdValueHasAVote() {
+		assertThat(read(TEXT.replace("\"h:1\", false", "\"h:1\""))).isEqualTo(FORMED);
+	}
+
+	@Test
+	void formatIsReadWhateverTheOtherFieldsAre() {
+		assertThat(MetadataJson.format("{\"peers\": 1, \"format\": 99}".getBytes(StandardCharsets.UTF_8)))
+			.isEqualTo(99);
+	}
+
+	@Test
+	void nullIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> read("null")).withMessageContaining("null");
 	}
 
 	@Test
@@ -85,7 +101,11 @@ class MetadataJsonTests {
 			: 4,            | : 40000000000,
 			"id"            | null
 			"node"          | "other"
+			"peers"         | "other"
+			"phase"         | "other"
 			FORMED          | formed
+			"FORMED"        | 2
+			: 4,            | : "4",
 			: true,         | : "yes",
 			"h:1", false ]  | 1, false ]
 			, "h:1", false  | ''
@@ -98,7 +118,7 @@ class MetadataJsonTests {
 	}
 
 	private static NodeMetadata read(String text) {
-		return MetadataJson.parse(text.getBytes(StandardCharsets.UTF_8)).toMetadata();
+		return MetadataJson.read(text.getBytes(StandardCharsets.UTF_8));
 	}
 
 }
