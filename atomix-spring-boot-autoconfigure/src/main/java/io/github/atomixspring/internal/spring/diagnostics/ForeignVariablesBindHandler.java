@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.spring.diagnostics;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import org.apache.commons.logging.Log;
@@ -45,13 +44,7 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 
 	private static final Log logger = LogFactory.getLog(ForeignVariablesBindHandler.class);
 
-	private static final Set<ConfigurationPropertyName> GROUPS = Set.of(ConfigurationPropertyName.of("atomix.cache"),
-			ConfigurationPropertyName.of("atomix.fencing"), ConfigurationPropertyName.of("atomix.bucket4j"),
-			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
-			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
-			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"),
-			ConfigurationPropertyName.of("atomix.outbox"), ConfigurationPropertyName.of("atomix.limits"),
-			ConfigurationPropertyName.of("atomix.kafka"), ConfigurationPropertyName.of("atomix.rabbitmq"));
+	private static final ConfigurationPropertyName REGISTRY = PropertyNames.ROOT.append("registry");
 
 	/**
 	 * Creates a handler.
@@ -80,7 +73,8 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 		if (isEmptyMap(name, target, context)) {
 			return super.onSuccess(name, target, context, new LinkedHashMap<>());
 		}
-		String variable = (GROUPS.contains(name)) ? variable(name, context) : null;
+		String variable = (PropertyNames.GROUPS.containsKey(name) || REGISTRY.equals(name)) ? variable(name, context)
+				: null;
 		if (variable != null) {
 			logger.warn("The environment variable " + variable + " is ignored: its name refers to a group of "
 					+ "properties, not to a single property");

@@ -289,7 +289,7 @@ class UnknownPropertiesTests {
 		Map<ConfigurationPropertyName, Class<?>> types = new PropertyNames(
 				withoutSql.loadClass(AtomixProperties.class.getName()), List.of())
 			.types();
-		assertThat(types).containsKey(ConfigurationPropertyName.of("atomix.fencing.initialize-schema"))
+		assertThat(types).containsEntry(ConfigurationPropertyName.of("atomix.fencing.initialize-schema"), List.class)
 			.doesNotContainKey(ConfigurationPropertyName.of("atomix.fencing.enable"));
 	}
 
