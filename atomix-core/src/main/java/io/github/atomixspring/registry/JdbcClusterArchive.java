@@ -88,7 +88,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	 */
 	public static final String DEFAULT_TABLE = "ATOMIX_ARCHIVE";
 
-	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("archive", DEFAULT_TABLE, "schema-archive-",
+	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("archive", DEFAULT_TABLE,
 			"SELECT, INSERT, DELETE", "atomix.persistence.jdbc.table-name", UniqueKey.of("NAME", "PIECE"));
 
 	// Oracle wants a large value to be the last parameter.

@@ -53,7 +53,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	 */
 	public static final String DEFAULT_TABLE = "ATOMIX_CLUSTER";
 
-	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("registry", DEFAULT_TABLE, "schema-",
+	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("registry", DEFAULT_TABLE,
 			"SELECT, INSERT, UPDATE", "atomix.registry.jdbc.table-name", UniqueKey.of("NAME"));
 
 	private static final String INSERT = "INSERT INTO {table} (VERSION, CONTENT, NAME, WRITTEN_AT) VALUES (?, ?, ?, {now})";

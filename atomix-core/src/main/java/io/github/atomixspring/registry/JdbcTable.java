@@ -16,10 +16,6 @@
 
 package io.github.atomixspring.registry;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -30,6 +26,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
 import io.github.atomixspring.internal.jdbc.ConnectionSettings;
 import io.github.atomixspring.internal.jdbc.MissingKeyException;
+import io.github.atomixspring.internal.jdbc.SchemaScript;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.jdbc.StatementIsolation;
@@ -145,25 +142,12 @@ final class JdbcTable {
 	}
 
 	private String createAction(JdbcStatements statements) throws SQLException {
-		String script = this.definition.script(statements.dialect());
-		return "Create all tables of Atomix with io/github/atomixspring/schema-" + statements.dialect().platform()
-				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. "
+		SqlDialect dialect = statements.dialect();
+		return "Create all tables of Atomix with " + SchemaScript.location(dialect.platform())
+				+ " in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. "
 				+ SqlFailures.otherSchemaAdvice(this.definition.property()) + ". This table alone is created with \""
-				+ createTable(script) + "\". If another user owns the table, also run \"" + grant(statements) + "\"";
-	}
-
-	private String createTable(String script) {
-		try (InputStream content = JdbcTable.class.getResourceAsStream("/" + script)) {
-			return new String(Objects.requireNonNull(content, script).readAllBytes(), StandardCharsets.UTF_8)
-				.replace(this.definition.defaultName(), this.name)
-				.replaceAll("\\s+", " ")
-				.replace("( ", "(")
-				.replace(" )", ")")
-				.strip();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + script + " from the class path", ex);
-		}
+				+ SchemaScript.createTable(dialect, this.definition.defaultName(), this.name)
+				+ ";\". If another user owns the table, also run \"" + grant(statements) + "\"";
 	}
 
 	private String grant(JdbcStatements statements) throws SQLException {
@@ -180,18 +164,11 @@ final class JdbcTable {
 	 *
 	 * @param purpose what messages call it
 	 * @param defaultName its name in the scripts
-	 * @param scriptPrefix the name of the scripts, up to that of the database
 	 * @param rights the rights that its user needs, as {@code GRANT} lists them
 	 * @param property the property that sets its name
 	 * @param key what decides between concurrent inserts
 	 */
-	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property,
-			UniqueKey key) {
-
-		String script(SqlDialect dialect) {
-			return "io/github/atomixspring/registry/" + this.scriptPrefix + dialect.platform() + ".sql";
-		}
-
+	record Definition(String purpose, String defaultName, String rights, String property, UniqueKey key) {
 	}
 
 }

@@ -68,7 +68,7 @@ class FastReturnIntegrationTests {
 		System.setProperty("h2.bindAddress", "127.0.0.1");
 		this.server = Server.createTcpServer("-tcpPort", "0").start();
 		this.database = DriverManager.getConnection("jdbc:h2:mem:heirs");
-		execute("RUNSCRIPT FROM 'classpath:/io/github/atomixspring/registry/schema-h2.sql'");
+		execute("RUNSCRIPT FROM 'classpath:/io/github/atomixspring/schema-h2.sql'");
 		MemberProcess voter = start("voter");
 		await(voter::takesPart);
 		this.history = voter.ask("history");

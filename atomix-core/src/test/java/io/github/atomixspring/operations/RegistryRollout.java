@@ -62,8 +62,7 @@ final class RegistryRollout {
 			throws IOException, SQLException {
 		try (RolloutDatabase database = new RolloutDatabase();
 				ProcessCluster cluster = new ProcessCluster(directory, database.url())) {
-			database.runScript("schema-");
-			database.runScript("schema-archive-");
+			database.createTables();
 			RegistryRollout rollout = new RegistryRollout(cluster, oldClasspath, newClasspath);
 			WaitingTasks tasks = rollout.upgrade(replicas, persistent);
 			rollout.killAll();

@@ -16,17 +16,17 @@
 
 package io.github.atomixspring.operations;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Objects;
+import java.util.List;
 import java.util.UUID;
 
-import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.internal.jdbc.SchemaScript;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.registry.JdbcClusterArchive;
+import io.github.atomixspring.registry.JdbcClusterRegistry;
 import org.h2.tools.Server;
 import org.jspecify.annotations.Nullable;
 
@@ -67,10 +67,10 @@ final class RolloutDatabase implements AutoCloseable {
 	 * Runs a script of this build.
 	 * @param prefix its name up to that of the database
 	 */
-	void runScript(String prefix) throws IOException, SQLException {
-		String name = prefix + ((this.server != null) ? "h2" : "postgresql") + ".sql";
-		try (InputStream script = Objects.requireNonNull(ClusterRegistry.class.getResourceAsStream(name), name)) {
-			execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+	void createTables() throws SQLException {
+		SqlDialect dialect = (this.server != null) ? SqlDialect.H2 : SqlDialect.POSTGRESQL;
+		for (String table : List.of(JdbcClusterRegistry.DEFAULT_TABLE, JdbcClusterArchive.DEFAULT_TABLE)) {
+			execute(SchemaScript.createTable(dialect, table, table));
 		}
 	}
 

@@ -16,9 +16,7 @@
 
 package io.github.atomixspring.registry;
 
-import java.io.InputStream;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -31,6 +29,7 @@ import java.util.concurrent.Callable;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SchemaScript;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -274,12 +273,8 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 			.withMessageContaining("'SQLite'");
 	}
 
-	private String script(SqlDialect database) throws Exception {
-		try (InputStream script = SqlDialect.class
-			.getResourceAsStream("/" + JdbcClusterRegistry.DEFINITION.script(database))) {
-			return new String(script.readAllBytes(), StandardCharsets.UTF_8).replace(";", "")
-				.replace(JdbcClusterRegistry.DEFAULT_TABLE, this.table);
-		}
+	private String script(SqlDialect database) {
+		return SchemaScript.createTable(database, JdbcClusterRegistry.DEFAULT_TABLE, this.table);
 	}
 
 	private Connection inZone(String offset) throws SQLException {

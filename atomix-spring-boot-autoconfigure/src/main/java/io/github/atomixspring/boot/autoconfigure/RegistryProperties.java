@@ -275,9 +275,10 @@ public class RegistryProperties {
 		private SchemaInitialization initializeSchema = SchemaInitialization.EMBEDDED;
 
 		/**
-		 * Location of the SQL script that creates the table of the registry.
+		 * Location of the SQL script that creates the table of the registry. Of the
+		 * default script, only the statement for that table is run.
 		 */
-		private String schema = "classpath:io/github/atomixspring/registry/schema-@@platform@@.sql";
+		private String schema = "classpath:io/github/atomixspring/schema-@@platform@@.sql";
 
 		/**
 		 * Database platform in the location of the script: postgresql, mysql, mariadb,

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.fencing;
 import java.util.List;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.jdbc.SchemaScript;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 
 /**
@@ -26,7 +27,7 @@ import io.github.atomixspring.internal.jdbc.SqlDialect;
  * different steps, {@link DefaultSchema}, {@link CompletionTable} and {@code FenceTable}
  * switch on these constants.
  */
-public enum FenceDialect {
+enum FenceDialect {
 
 	/** PostgreSQL. */
 	POSTGRESQL(SqlDialect.POSTGRESQL),
@@ -65,9 +66,7 @@ public enum FenceDialect {
 	}
 
 	String createTable(String table) {
-		return "CREATE TABLE IF NOT EXISTS " + table
-				+ " (NAME VARCHAR(160) NOT NULL PRIMARY KEY, TOKEN BIGINT NOT NULL, WRITTEN_AT BIGINT NOT NULL)"
-				+ (isMySql() ? " ENGINE=InnoDB" : "");
+		return SchemaScript.createTable(this.sql, "ATOMIX_FENCE", table);
 	}
 
 	/**
@@ -86,7 +85,7 @@ public enum FenceDialect {
 
 	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
 	// that has this token, since a new version of it would fail concurrent snapshots.
-	public String raise(String name) {
+	String raise(String name) {
 		String sql = switch (this) {
 			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
 					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"
@@ -123,7 +122,7 @@ public enum FenceDialect {
 	}
 
 	// On MySQL, a plain read could see a snapshot from before the row that an insert met.
-	public String readLatest() {
+	String readLatest() {
 		return isMySql() ? " LOCK IN SHARE MODE" : "";
 	}
 
@@ -140,7 +139,7 @@ public enum FenceDialect {
 	 * Tells an unsupported database from a failure of its data source.
 	 */
 	@SuppressWarnings("serial")
-	public static final class UnsupportedException extends IllegalStateException {
+	static final class UnsupportedException extends IllegalStateException {
 
 		UnsupportedException(String product) {
 			super("Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product);

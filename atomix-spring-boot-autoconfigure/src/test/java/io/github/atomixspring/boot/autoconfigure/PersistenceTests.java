@@ -30,6 +30,8 @@ import java.util.regex.Pattern;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.jdbc.SchemaScript;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
@@ -53,10 +55,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -99,8 +99,8 @@ class PersistenceTests {
 	@Test
 	@Tag("slow")
 	void withoutTheTableAClusterOnlyStartsIfPersistenceIsTurnedOff(CapturedOutput output) {
-		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-h2.sql"))
-			.execute(this.database);
+		new JdbcTemplate(this.database)
+			.execute(SchemaScript.createTable(SqlDialect.H2, "ATOMIX_CLUSTER", "ATOMIX_CLUSTER"));
 		assertThat(analysis(output, NO_SCHEMA)).contains("CREATE TABLE IF NOT EXISTS ATOMIX_ARCHIVE");
 		try (ConfigurableApplicationContext context = start(NO_SCHEMA, "--atomix.persistence.enabled=false",
 				"--atomix.outbox.submit-after-commit=false")) {
@@ -114,8 +114,8 @@ class PersistenceTests {
 	@Test
 	@Tag("slow")
 	void clusterThatIsTurnedOffWritesNoArchive() {
-		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-archive-h2.sql"))
-			.execute(this.database);
+		new JdbcTemplate(this.database)
+			.execute(SchemaScript.createTable(SqlDialect.H2, "ATOMIX_ARCHIVE", "ATOMIX_ARCHIVE"));
 		try (ConfigurableApplicationContext context = start("--atomix.persistence.enabled=false")) {
 			prices(context).put("tea", "300");
 			assertThat(health(context)).containsEntry("state", State.OFF);

@@ -22,13 +22,12 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.jdbc.SchemaScript;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
@@ -54,9 +53,7 @@ final class RegistrySchema {
 
 	private static final Log logger = LogFactory.getLog(RegistrySchema.class);
 
-	private static final String ARCHIVE_SCRIPT = "classpath:io/github/atomixspring/registry/schema-archive-@@platform@@.sql";
-
-	private static final String ALL_TABLES = "classpath:io/github/atomixspring/schema-@@platform@@.sql";
+	private static final String ALL_TABLES = "classpath:" + SchemaScript.location("@@platform@@");
 
 	private final RegistryDatabase database;
 
@@ -92,7 +89,7 @@ final class RegistrySchema {
 	static RegistrySchema ofArchive(RegistryDatabase database, RegistryProperties.Jdbc properties,
 			ResourceLoader resources, String table) {
 		return new RegistrySchema(database, properties, resources,
-				new Table("archive", table, JdbcClusterArchive.DEFAULT_TABLE, ARCHIVE_SCRIPT));
+				new Table("archive", table, JdbcClusterArchive.DEFAULT_TABLE, ALL_TABLES));
 	}
 
 	static RegistrySchema ofOutbox(RegistryDatabase database, RegistryProperties.Jdbc properties,
@@ -134,7 +131,7 @@ final class RegistrySchema {
 	 */
 	String createStatement() {
 		try {
-			return this.database.withAutoCommit(this::script).replaceAll("--.*", "").replaceAll("\\s+", " ").strip();
+			return this.database.withAutoCommit(this::script).replaceAll("\\s+", " ").strip();
 		}
 		catch (SQLException ex) {
 			throw new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex);
@@ -184,9 +181,7 @@ final class RegistrySchema {
 				.get(0);
 			String script = this.resources.getResource(location).getContentAsString(StandardCharsets.UTF_8);
 			if (schema.equals(ALL_TABLES)) {
-				script = Stream.of(script.split(";"))
-					.filter((sql) -> sql.contains(this.table.nameInScript()))
-					.collect(Collectors.joining(";", "", ";"));
+				script = SchemaScript.statement(script, this.table.nameInScript()) + ";";
 			}
 			return script.replaceAll("\\b" + this.table.nameInScript() + "\\b",
 					Matcher.quoteReplacement(this.table.name()));

@@ -230,7 +230,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 
 	@Test
 	void scriptMayFailIfTheTableWasCreatedMeanwhile(CapturedOutput output) throws IOException {
-		withScript("RUNSCRIPT FROM 'classpath:io/github/atomixspring/registry/schema-h2.sql'; "
+		withScript("RUNSCRIPT FROM 'classpath:io/github/atomixspring/schema-h2.sql'; "
 				+ "CREATE TABLE ATOMIX_CLUSTER (NAME INT);")
 			.run(this::assertWorks);
 		assertThat(output).contains("faster");

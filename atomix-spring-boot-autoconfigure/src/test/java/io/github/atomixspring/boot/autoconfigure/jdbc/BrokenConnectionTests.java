@@ -51,8 +51,7 @@ class BrokenConnectionTests {
 		try (BreakingPool pool = new BreakingPool()) {
 			pool.setJdbcUrl("jdbc:h2:mem:broken-connection;DB_CLOSE_DELAY=-1");
 			pool.setMaximumPoolSize(1);
-			new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-h2.sql"))
-				.execute(pool);
+			new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/schema-h2.sql")).execute(pool);
 			JdbcClusterRegistry registry = new JdbcClusterRegistry(pool);
 			pool.breakNext.set(true);
 			assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> registry.read("shop"));

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.jdbc.SchemaScript;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -47,13 +49,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -102,9 +102,8 @@ class PostgresRegistryTests {
 		this.primary = this.primaryServer.postgres();
 		DriverManagerDataSource direct = new DriverManagerDataSource(this.primary);
 		this.operator = new JdbcTemplate(direct);
-		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-postgresql.sql"),
-				new ClassPathResource("io/github/atomixspring/registry/schema-archive-postgresql.sql"))
-			.execute(direct);
+		this.operator.execute(SchemaScript.createTable(SqlDialect.POSTGRESQL, "ATOMIX_CLUSTER", "ATOMIX_CLUSTER"));
+		this.operator.execute(SchemaScript.createTable(SqlDialect.POSTGRESQL, "ATOMIX_ARCHIVE", "ATOMIX_ARCHIVE"));
 		this.standby = this.standbyServer.postgresStandby(this.primaryServer);
 	}
 
