@@ -257,14 +257,11 @@ class UnknownPropertiesTests {
 	void everyClassOfPropertiesIsChecked() {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
-		assertThat(scanner.findCandidateComponents(AtomixProperties.class.getPackageName())
+		assertThat(scanner.findCandidateComponents("io.github.atomixspring")
 			.stream()
 			.map((definition) -> definition.getBeanClassName())
-			.filter((name) -> name.matches(".*\\.Atomix\\w+Properties")))
-			.containsExactlyInAnyOrderElementsOf(PropertyNames.GROUPS.values()
-				.stream()
-				.map((name) -> AtomixProperties.class.getPackageName() + "." + name)
-				.toList());
+			.filter((name) -> name.matches(".*\\.Atomix\\w+Properties"))).containsExactlyInAnyOrderElementsOf(
+					PropertyNames.GROUPS.values().stream().map((name) -> "io.github.atomixspring." + name).toList());
 	}
 
 	@Test
