@@ -28,7 +28,7 @@ public final class TaskRetryCounts {
 
 	private final long failing;
 
-	TaskRetryCounts(long retrying, long failing) {
+	public TaskRetryCounts(long retrying, long failing) {
 		this.retrying = retrying;
 		this.failing = failing;
 	}

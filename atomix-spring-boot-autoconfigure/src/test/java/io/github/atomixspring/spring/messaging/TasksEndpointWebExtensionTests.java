@@ -19,9 +19,12 @@ package io.github.atomixspring.spring.messaging;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
+import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
+import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.messaging.TasksEndpoint.DetailsDescriptor;
 import io.github.atomixspring.spring.messaging.TasksEndpoint.QueuesDescriptor;
@@ -30,7 +33,6 @@ import io.github.atomixspring.spring.messaging.TasksEndpoint.TasksDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.mockito.Answers;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,8 +40,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests that {@link TasksEndpointWebExtension} works with an application's own classes
- * that know neither statuses nor details.
+ * Tests for {@link TasksEndpointWebExtension}.
  */
 @Tag("full-length")
 class TasksEndpointWebExtensionTests {
@@ -48,17 +49,19 @@ class TasksEndpointWebExtensionTests {
 
 	private static final TaskInfo TASK = new TaskInfo(1, "key", "secret", 6, 1, null, null);
 
-	private final TaskQueueAdmin admin = mock(TaskQueueAdmin.class, Answers.CALLS_REAL_METHODS);
+	private final TaskQueueAdmin admin = mock(TaskQueueAdmin.class);
 
 	@BeforeEach
 	void addTask() {
-		given(this.admin.queues()).willReturn(CompletableFuture.completedFuture(List.of(QUEUE)));
-		given(this.admin.tasks("mails", TaskState.DEAD, 0, 100))
-			.willReturn(CompletableFuture.completedFuture(List.of(TASK)));
+		given(this.admin.statuses())
+			.willReturn(CompletableFuture.completedFuture(List.of(new TaskQueueStatus(QUEUE, false, 0, 0))));
+		given(this.admin.retries("mails")).willReturn(CompletableFuture.completedFuture(new TaskRetryCounts(0, 0)));
+		given(this.admin.details("mails", TaskState.DEAD, 0, 100))
+			.willReturn(CompletableFuture.completedFuture(List.of(new TaskDetails(TASK, TaskState.DEAD, null))));
 	}
 
 	@Test
-	void ownAdminStillListsQueuesAndTasks() {
+	void listsQueuesAndTasks() {
 		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
 		assertThat(JsonMapper.shared()
 			.valueToTree(web.queues(null, null, null, null, null).getBody())
