@@ -34,6 +34,8 @@ import io.github.atomixspring.spring.schedule.JobStatus;
  * endpoint. The texts have no messages of exceptions, which may contain personal data.
  *
  * @param maxNamed how many jobs or queues are named for each kind of problem
+ * @since 0.1.0
+ * @hidden
  */
 public record WorkProblems(int maxNamed) {
 

@@ -42,6 +42,9 @@ import org.springframework.util.ClassUtils;
  * transaction, which may have a snapshot, or of its {@code EntityManager}, which answers
  * from memory, and lasts for a whole request with open-in-view. Spring records neither,
  * so this post-processor lets the transaction managers and persistence units do that.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class ReadScopes implements BeanPostProcessor {
 

@@ -24,6 +24,9 @@ import tools.jackson.databind.JacksonModule;
 
 /**
  * Lets all JSON codecs store the users and authorities of Spring Security.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class SpringModules implements LibraryModules {
 

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param elections the elections of this application
  * @param election the name of the election
  * @param joinTransactions fences the transactions of the caller
+ * @since 0.1.0
+ * @hidden
  */
 public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections elections, String election,
 		Consumer<MethodInvocation> joinTransactions) implements Guard {

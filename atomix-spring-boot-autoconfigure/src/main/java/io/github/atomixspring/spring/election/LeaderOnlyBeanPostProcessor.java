@@ -54,6 +54,7 @@ import org.springframework.util.StringValueResolver;
  * {@code @Async} and outside {@code @Transactional}.
  *
  * @since 0.1.0
+ * @hidden
  */
 @SuppressWarnings("serial")
 public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<LeaderOnly, LeaderGuard>

@@ -23,6 +23,9 @@ import org.springframework.context.ApplicationEvent;
 /**
  * Says that a listener of a leadership event has thrown an exception, after which Spring
  * does not call the remaining listeners.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 @SuppressWarnings("serial")
 public final class LeadershipListenerFailedEvent extends ApplicationEvent {

@@ -51,6 +51,9 @@ import org.springframework.util.Assert;
 /**
  * Gives out the completion records of one method with {@code exactlyOnce}, and has old
  * ones deleted.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class ExactlyOnce {
 

@@ -23,6 +23,9 @@ import org.springframework.beans.factory.BeanFactory;
 
 /**
  * Leads to {@link ExactlyOnceMethods}, and loads without JDBC on the class path.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public interface ExactlyOnceSupport {
 

@@ -54,6 +54,9 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The way to the fence table of one data source.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class FenceDatabase {
 

@@ -28,6 +28,9 @@ import io.github.atomixspring.lock.LockHandle;
 
 /**
  * Draws a token that is above all that a cluster has issued, which come from one counter.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class FreshToken {
 

@@ -22,6 +22,9 @@ import io.github.atomixspring.internal.jdbc.SqlFailures;
 
 /**
  * Tells that the database has answered, but has no fence table that can be read.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 @SuppressWarnings("serial")
 public final class MissingTableException extends IllegalStateException {

@@ -28,6 +28,9 @@ import org.apache.commons.logging.LogFactory;
 /**
  * Makes the time limit of the fence's statements hold if the server has fallen silent. A
  * query timeout alone only asks that server to cancel them.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class NetworkTimeout implements AutoCloseable {
 

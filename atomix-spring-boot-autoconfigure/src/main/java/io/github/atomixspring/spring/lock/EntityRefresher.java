@@ -30,6 +30,8 @@ import org.aopalliance.intercept.MethodInvocation;
  *
  * @param entities keeps them current
  * @param separate tells whether a call suspends the transaction of its caller
+ * @since 0.1.0
+ * @hidden
  */
 public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate) {
 

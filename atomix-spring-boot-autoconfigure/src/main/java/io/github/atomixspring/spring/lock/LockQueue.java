@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * timeouts. So the calls that have the last connections of a pool wait here instead of in
  * the cluster, and give up if the holder is starved. They poll, because HikariCP neither
  * announces a thread that waits for a connection nor tells which thread it is.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class LockQueue {
 

@@ -45,6 +45,7 @@ import org.springframework.core.Ordered;
  * runs inside {@code @Async} and {@code @LeaderOnly}, and outside {@code @Transactional}.
  *
  * @since 0.1.0
+ * @hidden
  */
 @SuppressWarnings("serial")
 public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Locked, LockedMethod> {

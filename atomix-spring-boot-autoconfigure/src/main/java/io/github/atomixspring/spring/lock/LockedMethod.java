@@ -56,6 +56,8 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param entities keeps the JPA entities of the caller current
  * @param atomix supplies the node
  * @param queue the calls of all locked methods
+ * @since 0.1.0
+ * @hidden
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
 		EntityRefresher entities, Supplier<Atomix> atomix, LockQueue queue) {

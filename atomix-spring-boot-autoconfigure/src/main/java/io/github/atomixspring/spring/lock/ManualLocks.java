@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the fencing of the node that grants them
  * @param entities keeps the JPA entities of their threads current
+ * @since 0.1.0
+ * @hidden
  */
 public record ManualLocks(NodeFencing node, LockedEntities entities) implements LockHooks {
 

@@ -33,6 +33,9 @@ import org.springframework.core.env.Environment;
  * {@code atomix.fencing.shared-data}. That includes the nodes that the application
  * defines. The property is read here, because the class of its group needs Spring Boot's
  * JDBC support.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public final class NodeLocking implements BeanPostProcessor, SmartInitializingSingleton {
 

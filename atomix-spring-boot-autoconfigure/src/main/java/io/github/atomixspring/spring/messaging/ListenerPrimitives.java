@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.spring.injection.InjectablePrimitive;
  * @param topics creates topics
  * @param taskQueues creates task queues
  * @since 0.1.0
+ * @hidden
  */
 public record ListenerPrimitives(InjectablePrimitive topics, InjectablePrimitive taskQueues) {
 

@@ -60,6 +60,7 @@ import org.springframework.util.ClassUtils;
  * post-processors run last, when beans already have their proxies.
  *
  * @since 0.1.0
+ * @hidden
  */
 public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPostProcessor,
 		SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, BeanFactoryAware, Ordered {
