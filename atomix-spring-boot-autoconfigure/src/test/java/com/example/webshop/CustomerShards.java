@@ -36,13 +36,11 @@ class CustomerShards {
 	private static final Log logger = LogFactory.getLog(CustomerShards.class);
 
 	LocalGroupMember join(Atomix atomix) {
-		// tag::join[]
 		DistributedGroup workers = atomix.group("shop-workers");
 		LocalGroupMember me = workers.join(Map.of("zone", "eu-west-1a"));
 		for (GroupMember worker : workers.members()) {
 			logger.info(worker.id() + " runs in " + worker.metadata().get("zone"));
 		}
-		// end::join[]
 		return me;
 	}
 

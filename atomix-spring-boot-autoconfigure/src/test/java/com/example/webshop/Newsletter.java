@@ -33,13 +33,11 @@ class Newsletter {
 		this.billing = billing;
 	}
 
-	// tag::several[]
 	@RateLimited(name = "invitations-#{#userId}", limit = 10, period = "1h")
 	@RateLimited(name = "invitations", limitString = "${shop.invitations-per-day:1000}", period = "1d")
 	void invite(long userId, String email) {
 		this.gateway.send(new Mail(email, "You have been invited to our shop"));
 	}
-	// end::several[]
 
 	// tag::concurrency[]
 	@ClusterConcurrencyLimit(name = "sales-reports", limit = 4, maxWait = "30s")

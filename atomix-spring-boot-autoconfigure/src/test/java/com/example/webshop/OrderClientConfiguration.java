@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -37,4 +36,3 @@ class OrderClientConfiguration {
 	}
 
 }
-// end::all[]

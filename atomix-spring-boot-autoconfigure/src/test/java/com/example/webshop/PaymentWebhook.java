@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import java.time.Duration;
@@ -42,4 +41,3 @@ class PaymentWebhook {
 	}
 
 }
-// end::all[]

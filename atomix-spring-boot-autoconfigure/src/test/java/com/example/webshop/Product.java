@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import java.math.BigDecimal;
@@ -22,4 +21,3 @@ import java.math.BigDecimal;
 record Product(String sku, String name, BigDecimal price) {
 
 }
-// end::all[]

@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import org.springframework.cache.annotation.CacheEvict;
@@ -41,4 +40,3 @@ class ProductCatalog {
 	}
 
 }
-// end::all[]

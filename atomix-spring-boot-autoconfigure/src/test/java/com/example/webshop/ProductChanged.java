@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import io.github.atomixspring.spring.annotation.Clustered;
@@ -23,4 +22,3 @@ import io.github.atomixspring.spring.annotation.Clustered;
 record ProductChanged(String sku) {
 
 }
-// end::all[]

@@ -63,7 +63,6 @@ class StockService {
 	}
 	// end::transaction[]
 
-	// tag::guard[]
 	void correct(String sku, int counted, DistributedLock stocktaking) {
 		stocktaking.lock();
 		try {
@@ -78,10 +77,8 @@ class StockService {
 			stocktaking.unlock();
 		}
 	}
-	// end::guard[]
 
 	Registration watch() {
-		// tag::listener[]
 		Registration registration = this.stock.addListener((event) -> {
 			switch (event.type()) {
 				case ADDED, UPDATED -> logger.info(event.newValue() + " left of " + event.key());
@@ -89,7 +86,6 @@ class StockService {
 				case RESYNC -> logger.info("Changes were missed, the stock is now " + Map.copyOf(this.stock));
 			}
 		});
-		// end::listener[]
 		return registration;
 	}
 

@@ -28,9 +28,10 @@ package io.github.atomixspring.primitive;
  * <li>Writes are linearizable, which means that all instances see them in one order that
  * matches real time. Each write takes effect exactly once within the session of the node.
  * If the response to a write is lost, the method throws {@link UnknownOutcomeException};
- * any other {@link AtomixException} means that the write had no effect. Reads are
- * linearizable, and so never stale, unless {@link ReadConsistency#SEQUENTIAL} is
- * requested. A read that gets no response throws {@link UnavailableException}.
+ * any other {@link AtomixException}, except {@code UnreadableResultException}, means that
+ * the write had no effect. Reads are linearizable, and so never stale, unless
+ * {@link ReadConsistency#SEQUENTIAL} is requested. A read that gets no response throws
+ * {@link UnavailableException}.
  * <li>The writes of one instance to one primitive take effect in the order of the calls,
  * even if it does not wait for them. A method that reads before it writes, such as
  * {@code merge}, can be overtaken by later calls. An asynchronous read may also see

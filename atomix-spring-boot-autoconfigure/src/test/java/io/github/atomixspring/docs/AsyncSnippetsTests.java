@@ -63,13 +63,11 @@ class AsyncSnippetsTests {
 	}
 
 	private CompletableFuture<String> report(DistributedLock lock) {
-		// tag::chain[]
 		CompletableFuture<String> report = lock.async().lock().thenApply((handle) -> {
 			try (handle) {
 				return createReport();
 			}
 		}).orTimeout(5, TimeUnit.SECONDS);
-		// end::chain[]
 		return report;
 	}
 
@@ -92,11 +90,9 @@ class AsyncSnippetsTests {
 		DistributedLock lock = this.atomix.lock("report");
 		LockHandle held = lock.async().lock().join();
 		CompletableFuture<Void> migration = lock.async().lock().thenAccept(LockHandle::close);
-		// tag::copy[]
 		CompletableFuture<String> report = migration.copy()
 			.thenApply((done) -> createReport())
 			.orTimeout(5, TimeUnit.SECONDS);
-		// end::copy[]
 		report.cancel(false);
 		held.close();
 		assertThat(migration).succeedsWithin(TIMEOUT);
@@ -110,14 +106,12 @@ class AsyncSnippetsTests {
 		await().until(orders::isEmpty);
 	}
 
-	// tag::loop[]
 	void consume(DistributedQueue<String> orders) {
 		orders.async().take().thenAccept(this::process).thenRun(() -> consume(orders)).exceptionally((ex) -> {
 			logger.warn("Orders are no longer consumed", ex);
 			return null;
 		});
 	}
-	// end::loop[]
 
 	private String createReport() {
 		return "report";
@@ -162,10 +156,8 @@ class AsyncSnippetsTests {
 	@Test
 	void elementIsProcessedOrStaysInTheQueue() {
 		DistributedQueue<String> orders = this.atomix.queue("async-orders", String.class);
-		// tag::take[]
 		Mono<String> receipt = Mono.fromFuture(() -> orders.async().take().thenApply(this::process))
 			.timeout(Duration.ofSeconds(5));
-		// end::take[]
 		receipt.subscribe().dispose();
 		orders.add("tea");
 		assertThat(receipt.block()).isEqualTo("tea is processed");
@@ -179,16 +171,13 @@ class AsyncSnippetsTests {
 	void bulk() {
 		AsyncDistributedMap<String, Integer> stock = this.atomix.map("bulk", String.class, Integer.class).async();
 		List<String> articles = IntStream.range(0, 300).mapToObj(String::valueOf).toList();
-		// tag::bulk[]
 		Mono<Void> filled = Flux.fromIterable(articles)
 			.flatMap((article) -> Mono.fromFuture(() -> stock.put(article, 0)), 256)
 			.then();
-		// end::bulk[]
 		filled.block();
 		assertThat(stock.size().join()).isEqualTo(300);
 	}
 
-	// tag::controller[]
 	@RestController
 	class VisitController {
 
@@ -210,6 +199,7 @@ class AsyncSnippetsTests {
 			return locked(increment).timeout(Duration.ofSeconds(5));
 		}
 
+		// tag::reactor[]
 		<T> Mono<T> locked(Mono<T> work) {
 			return Mono.deferContextual((context) -> Mono.fromFuture(this.lock.async()
 				.lock()
@@ -219,8 +209,8 @@ class AsyncSnippetsTests {
 		private <T> Mono<T> releasing(LockHandle handle, Mono<T> work) {
 			return Mono.usingWhen(Mono.just(handle), (held) -> work, (held) -> Mono.fromFuture(held.unlock()));
 		}
+		// end::reactor[]
 
 	}
-	// end::controller[]
 
 }

@@ -136,7 +136,6 @@ class BrokerListenerTests {
 			this.registry = registry;
 		}
 
-		// tag::callbacks[]
 		@JmsListener(id = "orders", destination = "orders", containerFactory = "onLeader")
 		void receive(String order) {
 			this.orders.add(order);
@@ -162,7 +161,6 @@ class BrokerListenerTests {
 			factory.setCacheLevel(DefaultMessageListenerContainer.CACHE_SESSION);
 			return factory;
 		}
-		// end::callbacks[]
 
 	}
 

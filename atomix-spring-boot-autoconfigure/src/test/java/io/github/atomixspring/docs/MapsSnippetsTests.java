@@ -68,11 +68,9 @@ class MapsSnippetsTests {
 	void versions() {
 		DistributedMap<String, Price> prices = this.atomix.map("versions", String.class, Price.class);
 		prices.put("tea", TEN);
-		// tag::versions[]
 		Optional<Versioned<Price>> read = prices.getVersioned("tea");
 		boolean replaced = read.isPresent()
 				&& prices.replaceIfVersion("tea", read.get().version(), new Price(BigDecimal.ONE, "EUR"));
-		// end::versions[]
 		assertThat(replaced).isTrue();
 		assertThat(prices.replaceIfVersion("tea", read.orElseThrow().version(), TEN)).isFalse();
 		assertThat(prices.get("tea")).isEqualTo(ONE);

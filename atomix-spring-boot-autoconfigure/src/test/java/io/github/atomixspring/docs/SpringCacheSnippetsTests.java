@@ -46,7 +46,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/guides/caching.md}.
+ * Examples of shared caches that are configured in code.
  */
 @ExtendWith(SingleMember.class)
 class SpringCacheSnippetsTests {
@@ -85,14 +85,12 @@ class SpringCacheSnippetsTests {
 	@Test
 	void manager() {
 		Atomix atomix = SingleMember.atomix();
-		// tag::manager[]
 		AtomixCacheOptions options = AtomixCacheOptions.defaults().withTimeToLive(Duration.ofMinutes(10));
 		CacheManager caches = AtomixCacheManager.builder(atomix)
 			.prefix("shop:")
 			.defaults(options)
 			.cache("prices", options.withValueType(Price.class).withNearCache(5_000))
 			.build();
-		// end::manager[]
 		assertThat(caches.getCacheNames()).containsExactly("prices");
 		assertExpires(caches.getCache("prices"));
 	}
@@ -110,7 +108,6 @@ class SpringCacheSnippetsTests {
 	@Configuration(proxyBeanMethods = false)
 	static class Customizing {
 
-		// tag::customizer[]
 		@Bean
 		AtomixCacheManagerBuilderCustomizer recipes() {
 			return (builder) -> builder.cache("recipes",
@@ -118,7 +115,6 @@ class SpringCacheSnippetsTests {
 						.withTimeToLive(Duration.ofHours(1))
 						.withValueCodec(new RecipeCodec()));
 		}
-		// end::customizer[]
 
 	}
 

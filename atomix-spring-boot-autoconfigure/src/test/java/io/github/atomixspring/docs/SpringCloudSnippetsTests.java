@@ -59,9 +59,7 @@ class SpringCloudSnippetsTests {
 		this.contextRunner.run((context) -> {
 			DiscoveryClient discoveryClient = context.getBean(DiscoveryClient.class);
 			await().until(() -> discoveryClient.getServices().contains("orders"));
-			// tag::discovery[]
 			List<URI> addresses = discoveryClient.getInstances("orders").stream().map(ServiceInstance::getUri).toList();
-			// end::discovery[]
 			assertThat(addresses).containsExactly(URI.create("http://127.0.0.1:8080"));
 		});
 	}

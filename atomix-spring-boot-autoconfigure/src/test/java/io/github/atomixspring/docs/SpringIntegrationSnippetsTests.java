@@ -136,7 +136,6 @@ class SpringIntegrationSnippetsTests {
 		}
 		// end::flow[]
 
-		// tag::idempotent[]
 		@Bean
 		IntegrationFlow orderFlow(ConcurrentMetadataStore store) {
 			MetadataStoreSelector firstTime = new MetadataStoreSelector(
@@ -146,7 +145,6 @@ class SpringIntegrationSnippetsTests {
 				.handle(Order.class, (order, headers) -> this.billing.bill(order))
 				.get();
 		}
-		// end::idempotent[]
 
 		@Bean
 		IntegrationFlow reminders() {

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The snippets of the page about what all primitives have in common.
+ * What {@code docs/guides/shared-data.md} says that all primitives have in common.
  */
 @ExtendWith(SingleMember.class)
 class UsingPrimitivesSnippetsTests {
@@ -47,10 +47,8 @@ class UsingPrimitivesSnippetsTests {
 	@Test
 	void getByCode() {
 		Atomix atomix = this.atomix;
-		// tag::code[]
 		DistributedMap<String, Integer> stock = atomix.map("stock", String.class, Integer.class);
 		DistributedLock checkout = atomix.lock("checkout");
-		// end::code[]
 		assertThat(new Shop(stock, checkout).stock()).isSameAs(atomix.map("stock", String.class, Integer.class));
 	}
 
@@ -83,9 +81,7 @@ class UsingPrimitivesSnippetsTests {
 	void consistency() {
 		DistributedMap<String, Integer> stock = this.atomix.map("read-stock", String.class, Integer.class);
 		stock.put("tea", 5);
-		// tag::consistency[]
 		Integer perhapsBehind = stock.get("tea", ReadConsistency.SEQUENTIAL);
-		// end::consistency[]
 		assertThat(perhapsBehind).isEqualTo(5);
 	}
 

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/shared-data.md}.
+ * Examples of values and counters.
  */
 @ExtendWith(SingleMember.class)
 class ValuesSnippetsTests {
@@ -43,12 +43,10 @@ class ValuesSnippetsTests {
 	@Test
 	void value() {
 		Atomix atomix = this.atomix;
-		// tag::value[]
 		DistributedValue<String> phase = atomix.value("phase", String.class);
 		phase.set("loading");
 		boolean changed = phase.compareAndSet("loading", "ready");
 		String current = phase.get();
-		// end::value[]
 		assertThat(changed).isTrue();
 		assertThat(current).isEqualTo("ready");
 	}
@@ -56,11 +54,9 @@ class ValuesSnippetsTests {
 	@Test
 	void number() {
 		Atomix atomix = this.atomix;
-		// tag::number[]
 		DistributedLong orders = atomix.atomicLong("orders");
 		long number = orders.incrementAndGet();
 		long greatest = orders.accumulateAndGet(100, Math::max);
-		// end::number[]
 		assertThat(number).isEqualTo(1);
 		assertThat(greatest).isEqualTo(100);
 	}

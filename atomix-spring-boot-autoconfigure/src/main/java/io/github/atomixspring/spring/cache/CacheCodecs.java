@@ -31,8 +31,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Creates the codecs of cached values. Beyond what the application's codecs can store,
- * they store {@code Page} and {@code Slice} of Spring Data, and {@code User} and
- * {@code SimpleGrantedAuthority} of Spring Security.
+ * they store {@code Page} and {@code Slice} of Spring Data.
  * <p>
  * Whether the result of a method is cached depends on its return type:
  * <ul>
