@@ -29,10 +29,11 @@ import io.github.atomixspring.internal.jdbc.UniqueKey;
 
 /**
  * An archive with one row for each piece, in a table of PostgreSQL, MySQL, MariaDB,
- * Oracle, SQL Server or H2. The script {@code schema-archive-<database>.sql} in this
- * package creates the table. The user needs {@code SELECT}, {@code INSERT} and
- * {@code DELETE} on it. Until they are confirmed, each write and each listing that finds
- * no piece checks them with two statements that change no row.
+ * Oracle, SQL Server or H2. The script
+ * {@code io/github/atomixspring/schema-<database>.sql} creates the table. The user needs
+ * {@code SELECT}, {@code INSERT} and {@code DELETE} on it. Until they are confirmed, each
+ * write and each listing that finds no piece checks them with two statements that change
+ * no row.
  * <p>
  * Each call borrows a connection for one statement, which auto-commits and times out
  * after five seconds, or after 45 for {@link #get}. The requirements for the data source,

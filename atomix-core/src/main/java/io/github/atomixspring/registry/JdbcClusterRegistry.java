@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A registry with one row for each cluster, in a table of PostgreSQL, MySQL, MariaDB,
- * Oracle, SQL Server or H2. The script {@code schema-<database>.sql} in this package
- * creates the table. The user needs {@code SELECT}, {@code INSERT} and {@code UPDATE} on
- * it. The first call fails if the table lacks its unique key.
+ * Oracle, SQL Server or H2. The script
+ * {@code io/github/atomixspring/schema-<database>.sql} creates the table. The user needs
+ * {@code SELECT}, {@code INSERT} and {@code UPDATE} on it. The first call fails if the
+ * table lacks its unique key.
  * <p>
  * Each call borrows a connection for one statement, which auto-commits and times out
  * after five seconds, with a network timeout of ten seconds. On H2, its lock timeout
