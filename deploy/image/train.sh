@@ -1,6 +1,6 @@
 #!/bin/sh
 # Unpacks the jar of a Spring Boot application and records the classes of its start: as an
-# AOT cache from Java 25 on, as a class data archive before. See docs/production/packaging.md.
+# AOT cache from Java 25 on, as a class data archive before. See docs/production/platforms.md.
 #
 # Start it with the same Java: java @DIRECTORY/java.options -jar DIRECTORY/NAME.jar
 set -eu

@@ -1,4 +1,4 @@
-# An application whose pods are an Atomix cluster, without volumes. See docs/setups/without-persistence.md.
+# An application whose pods are an Atomix cluster, without volumes. See docs/production/database.md.
 
 apiVersion: v1
 kind: ServiceAccount

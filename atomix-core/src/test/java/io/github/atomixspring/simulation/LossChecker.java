@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that sessions end and writes are lost only where
- * {@code docs/reference/guarantees.md} and {@code docs/setups/without-persistence.md} say
- * so. It judges by the faults that were injected and by the logs on the disks, not by
- * what the nodes believe. The newest log must win, and the last copy must be kept or
- * written as a backup.
+ * {@code docs/reference/guarantees.md} and {@code docs/production/database.md} say so. It
+ * judges by the faults that were injected and by the logs on the disks, not by what the
+ * nodes believe. The newest log must win, and the last copy must be kept or written as a
+ * backup.
  */
 final class LossChecker {
 

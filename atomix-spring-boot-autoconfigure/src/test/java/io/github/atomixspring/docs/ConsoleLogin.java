@@ -24,8 +24,8 @@ import org.springframework.security.config.annotation.web.configuration.EnableWe
 import org.springframework.security.web.SecurityFilterChain;
 
 /**
- * The second filter chain of docs/production/console.md, which the tests of the console
- * run.
+ * The second filter chain of docs/production/monitoring.md, which the tests of the
+ * console run.
  */
 @EnableWebSecurity
 public class ConsoleLogin {

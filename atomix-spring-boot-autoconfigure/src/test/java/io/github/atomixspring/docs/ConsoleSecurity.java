@@ -27,7 +27,7 @@ import org.springframework.security.web.util.matcher.AndRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /**
- * The security configuration of docs/production/console.md, which the tests of the
+ * The security configuration of docs/production/monitoring.md, which the tests of the
  * console run.
  */
 @EnableWebSecurity

@@ -25,7 +25,6 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -56,12 +55,54 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The TLS examples of {@code docs/production/tls.md} and
- * {@code docs/setups/fixed-members.md}, and their commands as they stand there.
+ * The examples of {@code docs/production/tls.md} with their commands as they stand there,
+ * and other ways to set up TLS.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full-length")
 class SecuritySnippetsTests {
+
+	private static final String KEYTOOL = """
+			# The CA. Keep ca.p12 away from the instances.
+			keytool -genkeypair -alias ca -dname "CN=Shop CA" -ext bc:c -keyalg EC -groupname secp256r1 -validity 3650 \\
+			  -keystore ca.p12 -storepass:env PASSWORD
+			keytool -exportcert -rfc -alias ca -keystore ca.p12 -storepass:env PASSWORD > ca.pem
+			keytool -importcert -noprompt -alias ca -file ca.pem -keystore trust.p12 -storepass:env PASSWORD
+
+			issue() { # name, SANs
+			  keytool -genkeypair -alias node -dname "CN=$1" -keyalg EC -groupname secp256r1 -keystore "$1.p12" -storepass:env PASSWORD
+			  keytool -certreq -alias node -keystore "$1.p12" -storepass:env PASSWORD |
+			    keytool -gencert -rfc -alias ca -ext "san=$2" -validity 365 -keystore ca.p12 -storepass:env PASSWORD > "$1.pem"
+			  cat "$1.pem" ca.pem |
+			    keytool -importcert -noprompt -alias node -keystore "$1.p12" -storepass:env PASSWORD
+			}
+
+			issue a ip:10.0.0.1             # and so on for each member
+			issue reports dns:reports.shop  # a client
+			""";
+
+	private static final String JKS_BUNDLE = """
+			spring:
+			  ssl:
+			    bundle:
+			      jks:
+			        cluster:
+			          reload-on-update: true
+			          keystore:
+			            location: file:/etc/shop/a.p12
+			            password: ${PASSWORD}
+			          truststore:
+			            location: file:/etc/shop/trust.p12
+			            password: ${PASSWORD}
+			atomix:
+			  ssl:
+			    bundle: cluster
+			  node:
+			    id: a
+			  cluster:
+			    name: shop
+			    members: a=10.0.0.1:5679, b=10.0.0.2:5679, c=10.0.0.3:5679
+			""";
 
 	@TempDir
 	private Path directory;
@@ -71,19 +112,18 @@ class SecuritySnippetsTests {
 	@Test
 	@Tag("slow")
 	void keysOfTheToolOfTheJdkAreUsedAndReplaced(CapturedOutput output) throws Exception {
-		run(block("sh", "keytool"));
+		run(KEYTOOL);
 		Files.move(this.directory.resolve("reports.p12"), this.directory.resolve("next.p12"));
-		application(block("yaml", "jks:")).withPropertyValues("atomix.cluster.members=a=127.0.0.1:" + this.port)
-			.run((context) -> {
-				Atomix atomix = context.getBean(Atomix.class);
-				assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(1);
-				Files.move(this.directory.resolve("next.p12"), this.directory.resolve("a.p12"),
-						StandardCopyOption.REPLACE_EXISTING);
-				await().atMost(Duration.ofMinutes(1))
-					.until(() -> output.toString()
-						.contains("new connections of the instance use TlsCredentials of [CN=reports]"));
-				assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(2);
-			});
+		application(JKS_BUNDLE).withPropertyValues("atomix.cluster.members=a=127.0.0.1:" + this.port).run((context) -> {
+			Atomix atomix = context.getBean(Atomix.class);
+			assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(1);
+			Files.move(this.directory.resolve("next.p12"), this.directory.resolve("a.p12"),
+					StandardCopyOption.REPLACE_EXISTING);
+			await().atMost(Duration.ofMinutes(1))
+				.until(() -> output.toString()
+					.contains("new connections of the instance use TlsCredentials of [CN=reports]"));
+			assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(2);
+		});
 		assertThat(output).doesNotContain(TestKeyStores.PASSWORD);
 	}
 
@@ -128,8 +168,8 @@ class SecuritySnippetsTests {
 	}
 
 	private static String block(String language, String content) {
-		return Stream.of("docs/production/tls.md", "docs/setups/fixed-members.md")
-			.flatMap((page) -> Block.of(Pages.root().resolve(page), language).stream())
+		return Block.of(Pages.root().resolve("docs/production/tls.md"), language)
+			.stream()
 			.map(Block::text)
 			.filter((text) -> text.contains(content))
 			.findFirst()
@@ -146,13 +186,11 @@ class SecuritySnippetsTests {
 		trustManagerFactory.init(stores.trust());
 		List<Member> members = List.of(new Member("a", "127.0.0.1", this.port));
 		Path directory = this.directory;
-		// tag::tls[]
 		TlsConfig tls = TlsConfig.of(TlsCredentials.of(keyManagerFactory, trustManagerFactory));
 		Atomix replica = AtomixReplica.builder().members(members).storageDirectory(directory).tls(tls).build();
 		replica.start();
 		// later, for all connections that are opened from then on
 		tls.replace(TlsCredentials.of(renewedKeys, trustManagerFactory));
-		// end::tls[]
 		try (replica; Atomix client = AtomixClient.builder().members(members).tls(tls).build()) {
 			client.start();
 			assertThat(client.atomicLong("n").incrementAndGet()).isEqualTo(1);
