@@ -17,19 +17,10 @@
 // tag::all[]
 package com.example.counter;
 
-import java.util.UUID;
-import java.util.concurrent.locks.Lock;
-
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Primitive;
 
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.integration.support.locks.LockRegistry;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -38,49 +29,25 @@ class CounterController {
 
 	private final DistributedMap<String, Integer> counts;
 
-	private final DistributedLock visitsLock;
-
-	private final LockRegistry<?> locks;
+	private final DistributedLock lock;
 
 	CounterController(@Primitive("counts") DistributedMap<String, Integer> counts,
-			@Primitive("visits") DistributedLock visitsLock, LockRegistry<?> locks) {
+			@Primitive("visits") DistributedLock lock) {
 		this.counts = counts;
-		this.visitsLock = visitsLock;
-		this.locks = locks;
+		this.lock = lock;
 	}
 
 	@PostMapping("/visits")
 	int visit() {
-		return increment("visits", this.visitsLock);
-	}
-
-	@PostMapping("/likes/{article}")
-	int like(@PathVariable String article) {
-		return increment("likes-" + article, this.locks.obtain(article));
-	}
-
-	private int increment(String key, Lock lock) {
-		lock.lock();
+		this.lock.lock();
 		try {
-			int count = this.counts.getOrDefault(key, 0) + 1;
-			this.counts.put(key, count);
+			int count = this.counts.getOrDefault("visits", 0) + 1;
+			this.counts.put("visits", count);
 			return count;
 		}
 		finally {
-			lock.unlock();
+			this.lock.unlock();
 		}
-	}
-
-	@GetMapping("/coupons/{article}")
-	@Cacheable("coupons")
-	String coupon(@PathVariable String article) {
-		return UUID.randomUUID().toString();
-	}
-
-	@Scheduled(fixedDelay = 2000)
-	@LeaderOnly
-	void report() {
-		System.out.println("Visits so far: " + this.counts.getOrDefault("visits", 0));
 	}
 
 }

@@ -103,7 +103,6 @@ class OrdersTests {
 	}
 	// end::delay[]
 
-	// tag::retries[]
 	@Test
 	void mailIsDeadAfterTenAttempts(@Autowired CheckoutService checkout) {
 		willThrow(new IllegalStateException("The mail server is down")).given(this.gateway).send(any());
@@ -114,7 +113,6 @@ class OrdersTests {
 		then(this.gateway).should(times(10)).send(any());
 		assertThat(this.work.tasks("order-mails")).extracting(TaskDetails::state).containsExactly(TaskState.DEAD);
 	}
-	// end::retries[]
 
 	// tag::job[]
 	@Test

@@ -37,13 +37,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/testing.md} that start clusters.
+ * The uses of test clusters that {@code docs/guides/testing.md} describes.
  */
 @Tag("slow")
 class ClusterSnippetsIntegrationTests {
 
 	@Nested
-	// tag::cluster[]
 	class FailoverTests {
 
 		@RegisterExtension
@@ -69,7 +68,6 @@ class ClusterSnippetsIntegrationTests {
 		}
 
 	}
-	// end::cluster[]
 
 	@Nested
 	@WithAtomixCluster(members = 1, sessionTimeout = "2s")

@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/start/migrating-others.md}.
+ * Code that replaces that of the libraries in {@code docs/start/migrating-others.md}.
  */
 @ExtendWith(SingleMember.class)
 class MigratingSnippetsTests {
@@ -123,7 +123,6 @@ class MigratingSnippetsTests {
 			this.atomix = atomix;
 		}
 
-		// tag::redisson-lock[]
 		boolean reserve(String article) throws InterruptedException {
 			DistributedLock lock = this.atomix.lock("stock-" + article);
 			if (!lock.tryLock(Duration.ofSeconds(5), Duration.ofSeconds(30))) {
@@ -136,7 +135,6 @@ class MigratingSnippetsTests {
 				lock.unlock();
 			}
 		}
-		// end::redisson-lock[]
 
 	}
 
@@ -169,7 +167,6 @@ class MigratingSnippetsTests {
 
 		private Future<?> work = CompletableFuture.completedFuture(null);
 
-		// tag::curator-selector[]
 		@OnLeadershipGranted("mail-import")
 		void start(Leadership leadership) {
 			this.work = this.executor.submit(() -> {
@@ -189,7 +186,6 @@ class MigratingSnippetsTests {
 		void stop() {
 			this.work.cancel(true);
 		}
-		// end::curator-selector[]
 
 		private void importMailUntilInterrupted() {
 			if (this.failing) {

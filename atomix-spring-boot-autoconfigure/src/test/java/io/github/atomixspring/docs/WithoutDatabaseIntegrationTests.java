@@ -57,7 +57,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Runs {@code docs/start/without-a-database.md} with its own YAML and arguments. Only the
- * ports and the directory differ.
+ * ports and the directory differ, and shared caches are turned on.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -89,7 +89,7 @@ class WithoutDatabaseIntegrationTests {
 			starts.add(CompletableFuture.supplyAsync(() -> new SpringApplicationBuilder(CounterApplication.class)
 				.properties("spring.config.location=" + file.toUri(), "server.port=0",
 						"spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName(),
-						"atomix.discovery.enabled=false")
+						"atomix.discovery.enabled=false", "atomix.cache.enabled=true")
 				.initializers(
 						(context) -> context.getBeanFactory().registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED))
 				.run(command.group(1).split(" ")), (task) -> new Thread(task).start()));

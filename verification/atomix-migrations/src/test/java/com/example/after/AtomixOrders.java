@@ -28,7 +28,6 @@ import io.github.atomixspring.spring.schedule.Overrun;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 public class AtomixOrders {
 
@@ -69,4 +68,3 @@ public class AtomixOrders {
 	}
 
 }
-// end::all[]

@@ -25,7 +25,6 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 class AtomixReminders {
 
@@ -59,4 +58,3 @@ class AtomixReminders {
 	}
 
 }
-// end::all[]

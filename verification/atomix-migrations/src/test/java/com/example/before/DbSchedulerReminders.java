@@ -36,7 +36,6 @@ public class DbSchedulerReminders {
 		this.scheduler = scheduler;
 	}
 
-	// tag::task[]
 	static final TaskDescriptor<Long> REMINDER = TaskDescriptor.of("payment-reminders", Long.class);
 
 	@Bean
@@ -47,6 +46,5 @@ public class DbSchedulerReminders {
 	public void placed(long orderId, Instant due) {
 		this.scheduler.scheduleIfNotExists(REMINDER.instance("order-" + orderId).data(orderId).scheduledTo(due));
 	}
-	// end::task[]
 
 }

@@ -25,7 +25,6 @@ import org.jobrunr.scheduling.JobScheduler;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 public class JobRunrOrders {
 
@@ -56,4 +55,3 @@ public class JobRunrOrders {
 	}
 
 }
-// end::all[]

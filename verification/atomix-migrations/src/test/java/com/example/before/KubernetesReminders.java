@@ -25,7 +25,6 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 class KubernetesReminders {
 
@@ -64,4 +63,3 @@ class KubernetesReminders {
 	}
 
 }
-// end::all[]

@@ -43,14 +43,13 @@ import org.springframework.context.annotation.Import;
  * {@code atomix.raft.election-timeout} is 100 ms unless it is configured, so that the
  * cluster is ready soon.
  * <p>
- * Several contexts can share a database, even if fencing is turned on. The locks of one
- * context do not exclude those of another. A context that Spring pauses between tests
- * keeps its data.
+ * Several contexts can share a database. The locks of one context do not exclude or fence
+ * those of another. A context that Spring pauses between tests keeps its data.
  * <p>
  * A slice gets primitives, the annotations, jobs, the outbox, the HTTP statuses of
  * exceptions, and the beans for Bucket4j, ShedLock and Spring Integration. It gets
- * fencing if that is enabled and the slice has a database. It does not get caches,
- * Actuator, the console or Spring Cloud.
+ * fencing if it has a database. It does not get caches, Actuator, metrics, the console,
+ * Spring Cloud, or the support for Kafka and RabbitMQ.
  *
  * @since 0.1.0
  */
