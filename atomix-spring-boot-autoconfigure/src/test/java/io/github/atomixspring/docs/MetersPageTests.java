@@ -45,8 +45,7 @@ class MetersPageTests {
 
 	@Test
 	void tablesAreThoseOfTheMeters() throws IOException {
-		this.tables.verify((prefixes) -> "| Meter | Type | Tags | Meaning |\n|---|---|---|---|\n"
-				+ prefixes.stream().flatMap(this::names).map(this::row).collect(Collectors.joining("\n")));
+		this.tables.verify(this::table);
 	}
 
 	@Test
@@ -73,13 +72,22 @@ class MetersPageTests {
 		return names.stream();
 	}
 
-	private String row(String name) {
+	private String table(List<String> prefixes) {
+		List<String> names = prefixes.stream().flatMap(this::names).toList();
+		boolean tagged = names.stream().anyMatch((name) -> !this.meters.get(name).getTags().isEmpty());
+		String header = (tagged) ? "| Meter | Type | Tags | Meaning |\n|---|---|---|---|\n"
+				: "| Meter | Type | Meaning |\n|---|---|---|\n";
+		return header + names.stream().map((name) -> row(name, tagged)).collect(Collectors.joining("\n"));
+	}
+
+	private String row(String name, boolean tagged) {
 		Meter.Id meter = this.meters.get(name);
 		assertThat(meter.getDescription()).as("the description of %s", name).isNotBlank();
 		String type = meter.getType().name().toLowerCase(Locale.ROOT);
 		String unit = (meter.getBaseUnit() != null) ? " (" + meter.getBaseUnit() + ")" : "";
 		String tags = meter.getTags().stream().map((tag) -> "`" + tag.getKey() + "`").collect(Collectors.joining(", "));
-		return "| `%s` | %s | %s | %s |".formatted(name, type + unit, tags, meter.getDescription());
+		return "| `%s` | %s | %s%s |".formatted(name, type + unit, (tagged) ? tags + " | " : "",
+				meter.getDescription());
 	}
 
 }

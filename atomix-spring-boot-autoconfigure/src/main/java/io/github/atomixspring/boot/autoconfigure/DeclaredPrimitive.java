@@ -34,7 +34,7 @@ import org.springframework.util.Assert;
 public abstract class DeclaredPrimitive {
 
 	/**
-	 * Name of the primitive in the cluster. Defaults to the name of the bean.
+	 * Name in the cluster. Defaults to that of the bean.
 	 */
 	private @Nullable String name;
 
@@ -111,7 +111,7 @@ public abstract class DeclaredPrimitive {
 	public static class Readable extends Single {
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable.
+		 * Consistency of reads. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
@@ -140,7 +140,7 @@ public abstract class DeclaredPrimitive {
 	public static class Number extends DeclaredPrimitive {
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable.
+		 * Consistency of reads. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
@@ -179,19 +179,19 @@ public abstract class DeclaredPrimitive {
 		private @Nullable String valueType;
 
 		/**
-		 * Time to live of entries that are put without one. By default they never expire.
+		 * Time to live of entries that are put without one. By default unlimited.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Maximum number of entries that this instance caches locally for sequential
-		 * reads. By default there is no near cache.
+		 * Maximum number of entries that this instance caches for sequential reads. By
+		 * default none.
 		 */
 		private @Nullable Integer nearCacheEntries;
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable, or to
-		 * sequential with a near cache.
+		 * Consistency of reads. Defaults to linearizable, or to sequential with a near
+		 * cache.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
@@ -344,7 +344,7 @@ public abstract class DeclaredPrimitive {
 		private String keyType = "java.lang.String";
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable.
+		 * Consistency of reads. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
@@ -381,8 +381,7 @@ public abstract class DeclaredPrimitive {
 	public static class Set extends Readable {
 
 		/**
-		 * Time to live of elements that are added without one. By default they never
-		 * expire.
+		 * Time to live of elements that are added without one. By default unlimited.
 		 */
 		private @Nullable Duration timeToLive;
 
@@ -416,7 +415,7 @@ public abstract class DeclaredPrimitive {
 		private @Nullable Integer capacity;
 
 		/**
-		 * Time to live of elements that are not taken. By default they never expire.
+		 * Time to live of elements. By default unlimited.
 		 */
 		private @Nullable Duration timeToLive;
 
@@ -469,7 +468,7 @@ public abstract class DeclaredPrimitive {
 		private @Nullable ValueOrder valueOrder;
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable.
+		 * Consistency of reads. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
@@ -556,8 +555,7 @@ public abstract class DeclaredPrimitive {
 		private @Nullable Long capacity;
 
 		/**
-		 * Maximum number of finished tasks of which a record is kept, or 0 for none.
-		 * Defaults to 10000.
+		 * Maximum number of records of finished tasks, or 0 for none. Defaults to 10000.
 		 */
 		private @Nullable Integer maxRecords;
 
@@ -607,13 +605,12 @@ public abstract class DeclaredPrimitive {
 	public static class Group extends DeclaredPrimitive {
 
 		/**
-		 * Time after which a dead persistent member is removed. By default it is never
-		 * removed.
+		 * Time after which a dead persistent member is removed. By default never.
 		 */
 		private @Nullable Duration memberExpiration;
 
 		/**
-		 * Consistency of reads that do not specify one. Defaults to linearizable.
+		 * Consistency of reads. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 

@@ -32,7 +32,7 @@ public class IntegrationProperties {
 	private static final String PREFIX = "atomix.integration.";
 
 	/**
-	 * Whether to create the beans for Spring Integration if it is on the class path.
+	 * Whether to create the beans for Spring Integration.
 	 */
 	private boolean enabled = true;
 
@@ -87,15 +87,12 @@ public class IntegrationProperties {
 		private boolean enabled = true;
 
 		/**
-		 * Prefix of the lock names, at most 128 characters. The name of a lock is the
-		 * prefix followed by its key.
+		 * Prefix of the lock names, at most 128 characters.
 		 */
 		private String prefix = "integration:";
 
 		/**
-		 * Maximum time to hold a lock that is acquired without its own time to live. By
-		 * default a lock is held until it is released or the session of this instance
-		 * ends.
+		 * Maximum time to hold a lock without its own time to live. By default unlimited.
 		 */
 		private @Nullable Duration timeToLive;
 
@@ -155,8 +152,7 @@ public class IntegrationProperties {
 		private String map = "integration-metadata";
 
 		/**
-		 * Time after its last write at which an entry is removed. If it is added later,
-		 * older entries stay. By default entries never expire.
+		 * Time to live of entries, from their next write on. By default unlimited.
 		 */
 		private @Nullable Duration timeToLive;
 
@@ -207,8 +203,7 @@ public class IntegrationProperties {
 	public static class LeaderEvents {
 
 		/**
-		 * Whether each election in which this instance is a candidate acts as a Spring
-		 * Integration role of the same name.
+		 * Whether each election of this instance acts as a role of the same name.
 		 */
 		private boolean enabled = true;
 

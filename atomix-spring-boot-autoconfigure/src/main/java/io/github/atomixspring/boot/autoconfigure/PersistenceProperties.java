@@ -30,38 +30,32 @@ import org.jspecify.annotations.Nullable;
 public class PersistenceProperties {
 
 	/**
-	 * Whether a cluster with a registry keeps its data in an archive, so that the data
-	 * survives the loss of all instances. A running cluster follows during a rolling
-	 * update. With a registry, the default is true, and an instance does not start
-	 * without the table of the archive or a ClusterArchive bean.
+	 * Whether the data is kept in an archive, so that it survives the loss of all
+	 * instances. Defaults to true with a registry.
 	 */
 	private @Nullable Boolean enabled;
 
 	/**
-	 * Names of the primitives whose writes do not wait for the archive, in which * stands
-	 * for any text. A crash of most instances can lose their latest writes. The state and
-	 * the history of scheduled jobs always wait, and rate limits never do.
+	 * Primitives whose writes do not wait for the archive, and can be lost in a crash. A
+	 * * matches any text. The state of jobs always waits.
 	 */
 	private List<String> async = new ArrayList<>();
 
 	/**
-	 * Number that allows a cluster to start from a damaged archive, as given in the error
-	 * of the failed startup. The cluster then starts with what can still be read, which
-	 * may be nothing.
+	 * Number from the error of a failed start, which lets the cluster start with what can
+	 * be read of a damaged archive. That may be nothing.
 	 */
 	private @Nullable Long acceptLoss;
 
 	/**
-	 * Time for which a call waits for the archive. By default, and at most,
-	 * atomix.session.operation-timeout. With 0, calls fail as soon as the cluster has
-	 * noticed an outage, which takes two seconds.
+	 * Time for which a call waits for the archive. By default, and at most, the operation
+	 * timeout. With 0, calls fail once an outage has lasted two seconds.
 	 */
 	private @Nullable Duration maxWait;
 
 	/**
-	 * Number of threads of this instance that may wait for an archive that is down.
-	 * Further blocking calls that need it fail without an effect. Keep it below the
-	 * number of threads of the web server.
+	 * Number of threads that may wait for an archive that is down. Keep it below that of
+	 * the web server.
 	 */
 	private int maxWaitingThreads = 100;
 
@@ -117,9 +111,8 @@ public class PersistenceProperties {
 	public static class Jdbc {
 
 		/**
-		 * Name of the table of the archive. By default ATOMIX_ARCHIVE, in the schema of
-		 * the registry's table. If that table is not named ATOMIX_CLUSTER, the default is
-		 * its name followed by _ARCHIVE.
+		 * Name of the table of the archive. Defaults to ATOMIX_ARCHIVE in the schema of
+		 * the registry's table, or to a custom name of that table followed by _ARCHIVE.
 		 */
 		private @Nullable String tableName;
 

@@ -31,73 +31,64 @@ import org.jspecify.annotations.Nullable;
 public class RegistryProperties {
 
 	/**
-	 * Host name or address at which other instances reach this one. Defaults to the
-	 * network address of this machine.
+	 * Host at which others reach this instance. Defaults to the network address of this
+	 * machine.
 	 */
 	private @Nullable String host;
 
 	/**
 	 * Subnet from which this replica prefers to take its address, such as 10.0.1.0/24,
-	 * for machines with several networks. Has no effect if the host is set.
+	 * unless the host is set.
 	 */
 	private @Nullable String subnet;
 
 	/**
-	 * Port on which this instance listens for other instances, or 0 for a random free one
-	 * from 20000 to 29999.
+	 * Port on which this instance listens for the others, or 0 for a free one from 20000
+	 * to 29999.
 	 */
 	private int port = 0;
 
 	/**
-	 * Port that other nodes call, if it is forwarded to the port of this replica, as a
-	 * published port of a container is. By default the port of this replica.
+	 * Port that others call, if it is forwarded to the port of this replica.
 	 */
 	private @Nullable Integer announcedPort;
 
 	/**
-	 * Maximum number of instances that store the data and vote, 3 or 5. Must be the same
-	 * on all instances. The other instances are spares, which replace a voter that leaves
-	 * or fails.
+	 * Maximum number of instances that store the data, 3 or 5. Must be the same on all
+	 * instances.
 	 */
 	private int voters = 3;
 
 	/**
-	 * Whether a new instance remains a spare until its application is ready, so that a
-	 * crash during its start does not pause the others. It waits for its runners for at
-	 * most 45 seconds. If false, it can become a voter while its beans are created.
-	 * Without an archive, the second voter never waits.
+	 * Whether a new instance remains a spare until its application is ready, or its
+	 * runners have taken 45 seconds. A crash during its start then does not pause the
+	 * others.
 	 */
 	private boolean voteWhenReady = true;
 
 	/**
-	 * Time for which the cluster counts as alive after it last reached the registry, from
-	 * 2 seconds to an hour. Must be the same on all instances. A long lease tolerates
-	 * longer outages of the registry; a short one gives a faster recovery after most or
-	 * all voters have crashed.
+	 * Time for which the cluster may work without reaching its registry, from 2 seconds
+	 * to an hour. Must be the same on all instances.
 	 */
 	private Duration lease = Duration.ofSeconds(30);
 
 	/**
 	 * What the cluster does when the registry is unreachable for longer than the lease.
-	 * Must be the same on all instances. With pause, it serves no requests until the
-	 * registry is reachable again. With continue, it keeps running, but if more than half
-	 * of the voters are lost at once, an operator has to confirm that they are gone.
+	 * Must be the same on all instances. With continue, an operator has to confirm the
+	 * loss of more than half of the voters.
 	 */
 	private OutagePolicy onOutage = OutagePolicy.PAUSE;
 
 	/**
-	 * Maximum time that the startup waits for the cluster, so that beans can use it while
-	 * they are initialized. After that, the application starts without it; 0 does not
-	 * wait. Defaults to 10 seconds more than the lease.
+	 * Time after which the application starts without its cluster. Defaults to 10 seconds
+	 * more than the lease. With 0, it does not wait.
 	 */
 	private @Nullable Duration startupTimeout;
 
 	/**
-	 * Maximum time that a voter waits at shutdown until another instance has taken over
-	 * its data and its vote, from 1 second to an hour. It waits for more than 20 seconds
-	 * only while a remaining instance still needs the data. The wait comes after Spring's
-	 * shutdown phases, so the termination grace period must cover both. With persistence,
-	 * and unless this is set, the wait ends 22 seconds after the shutdown began.
+	 * Maximum wait at shutdown for another instance to replace this voter, from 1 second
+	 * to an hour. It comes after Spring's shutdown phases. With persistence, and unless
+	 * this is set, it ends 22 seconds after the shutdown began.
 	 */
 	private Duration leaveTimeout = Duration.ofSeconds(50);
 
@@ -251,15 +242,13 @@ public class RegistryProperties {
 	public static class Jdbc {
 
 		/**
-		 * JDBC URL of the database of the registry and the archive, for example to bypass
-		 * PgBouncer. By default they use the DataSource of the application, whose user
-		 * and password do not apply to this URL.
+		 * JDBC URL for the registry and the archive, in place of the application's
+		 * DataSource, whose user and password then do not apply.
 		 */
 		private @Nullable String url;
 
 		/**
-		 * Database user of the registry and the archive. Without a URL, this user
-		 * connects to the database of the application.
+		 * Database user of the registry and the archive, with or without a URL.
 		 */
 		private @Nullable String user;
 
@@ -269,26 +258,24 @@ public class RegistryProperties {
 		private @Nullable String password;
 
 		/**
-		 * When to create the tables of the registry, the archive, the outbox and fencing
-		 * if they are missing; embedded is for in-memory databases only.
+		 * When to create the missing tables of the registry, the archive, the outbox and
+		 * fencing. Embedded means in-memory databases only.
 		 */
 		private SchemaInitialization initializeSchema = SchemaInitialization.EMBEDDED;
 
 		/**
-		 * Location of the SQL script that creates the table of the registry. Of the
-		 * default script, only the statement for that table is run.
+		 * Location of the script that creates the table of the registry.
 		 */
 		private String schema = "classpath:io/github/atomixspring/schema-@@platform@@.sql";
 
 		/**
-		 * Database platform in the location of the script: postgresql, mysql, mariadb,
-		 * oracle, sqlserver or h2. Detected from the database by default.
+		 * Platform of the script: postgresql, mysql, mariadb, oracle, sqlserver or h2.
+		 * Detected by default.
 		 */
 		private @Nullable String platform;
 
 		/**
-		 * Name of the table of the registry. It also replaces the default name in the
-		 * script.
+		 * Name of the table of the registry, also in the script.
 		 */
 		private String tableName = "ATOMIX_CLUSTER";
 
@@ -356,19 +343,18 @@ public class RegistryProperties {
 	public static class Kubernetes {
 
 		/**
-		 * Namespace of the Lease. Defaults to the namespace of the pod.
+		 * Namespace of the Lease. Defaults to that of the pod.
 		 */
 		private @Nullable String namespace;
 
 		/**
-		 * URL of the Kubernetes API server. Defaults to the one from the environment of
-		 * the pod.
+		 * URL of the API server. Defaults to that of the pod.
 		 */
 		private @Nullable URI apiServer;
 
 		/**
-		 * Directory with the files token, ca.crt and namespace of the service account.
-		 * Defaults to the one that Kubernetes mounts in the pod.
+		 * Directory with the files token, ca.crt and namespace. Defaults to that of the
+		 * pod.
 		 */
 		private @Nullable Path serviceAccount;
 

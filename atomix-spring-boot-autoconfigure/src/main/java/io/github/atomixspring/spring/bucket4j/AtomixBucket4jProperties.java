@@ -32,8 +32,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixBucket4jProperties {
 
 	/**
-	 * Whether to store the buckets of Bucket4j in the cluster, unless the application has
-	 * another proxy manager.
+	 * Whether to store buckets in the cluster, unless the application has another proxy
+	 * manager.
 	 */
 	private boolean enabled = true;
 
@@ -43,20 +43,19 @@ public class AtomixBucket4jProperties {
 	private String map = "bucket4j";
 
 	/**
-	 * Time for which an unused bucket is kept after it is full again. A bucket that
-	 * differs from a new one is not removed.
+	 * Time for which a full, unused bucket is kept. One that differs from a new bucket is
+	 * never removed.
 	 */
 	private Duration keepAfterRefill = Duration.ofMinutes(1);
 
 	/**
-	 * Maximum number of buckets in the cluster. Defaults to as many as fit in 10% of the
-	 * heap of this member, at 500 bytes each. A client assumes a heap of 128 MB.
+	 * Maximum number of buckets. Defaults to what fits in 10% of the heap, at 500 bytes
+	 * each. A client assumes a heap of 128 MB.
 	 */
 	private @Nullable Integer maxBuckets;
 
 	/**
-	 * What to do with requests for a new bucket while the maximum number of buckets is
-	 * reached.
+	 * What to do with requests whose bucket would exceed that maximum.
 	 */
 	private NameBudget.WhenFull whenFull = NameBudget.WhenFull.REJECT;
 

@@ -44,7 +44,7 @@ public class AtomixConfigProperties {
 	private boolean enabled = true;
 
 	/**
-	 * Maximum time that an import waits for a response from the cluster.
+	 * Maximum time that an import waits for the cluster.
 	 */
 	private Duration timeout = Duration.ofSeconds(10);
 
@@ -100,8 +100,7 @@ public class AtomixConfigProperties {
 		private boolean enabled = true;
 
 		/**
-		 * Time from a change to the refresh. Further changes within this time are part of
-		 * the same refresh.
+		 * Time for which changes are collected before a refresh.
 		 */
 		private Duration delay = Duration.ofMillis(500);
 

@@ -29,25 +29,24 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixConsoleProperties {
 
 	/**
-	 * Whether to serve the console. It needs an authenticated user, unless it is on the
-	 * management port, or 'server.address' is a loopback address.
+	 * Whether to serve the console. It needs an authenticated user, except on the
+	 * management port or a loopback 'server.address'.
 	 */
 	private boolean enabled;
 
 	/**
-	 * Path of the console, below the context path of the application, or below
-	 * 'management.server.base-path' on the management port.
+	 * Path of the console, below the context path or 'management.server.base-path'.
 	 */
 	private String path = "/atomix";
 
 	/**
-	 * Whether the console offers operations, such as releasing a lock or pausing a job.
+	 * Whether the console offers operations, such as releasing a lock.
 	 */
 	private boolean allowOperations;
 
 	/**
-	 * Whether to serve the console on 'management.server.port' instead of the port of the
-	 * application. It needs no user there, so keep that port private.
+	 * Whether to serve the console on 'management.server.port'. It needs no user there,
+	 * so keep that port private.
 	 */
 	private boolean useManagementPort;
 

@@ -32,15 +32,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixDiscoveryProperties {
 
 	/**
-	 * Whether to discover services through the cluster, and to register this instance
-	 * there.
+	 * Whether to discover and register services through the cluster.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Name of the group in which service instances are registered. Must be the same on
-	 * all instances. Give applications different groups if they share a cluster but must
-	 * not discover each other.
+	 * Name of the group in which services are registered, the same on all instances.
 	 */
 	private String group = "discovery";
 
@@ -50,32 +47,28 @@ public class AtomixDiscoveryProperties {
 	private boolean register = true;
 
 	/**
-	 * Name of the service to which this instance belongs. Defaults to the name of the
-	 * application.
+	 * Name of the service. Defaults to that of the application.
 	 */
 	private @Nullable String serviceName;
 
 	/**
-	 * Id of this service instance, unique in the cluster. Defaults to the service name,
-	 * the host and the port.
+	 * Unique id of this instance. Defaults to the service name, host and port.
 	 */
 	private @Nullable String instanceId;
 
 	/**
-	 * Host name or address at which others reach this instance. Defaults to
-	 * server.address, or else to the host of the first network interface that is not
-	 * loopback.
+	 * Host at which others reach this instance. Defaults to server.address, or to the
+	 * first network interface that is not loopback.
 	 */
 	private @Nullable String host;
 
 	/**
-	 * Port at which others reach this instance. Defaults to the port of the web server.
+	 * Port at which others reach this instance. Defaults to that of the web server.
 	 */
 	private @Nullable Integer port;
 
 	/**
-	 * Whether to register the IP address of the network interface instead of the host
-	 * name.
+	 * Whether to register the IP address instead of the host name.
 	 */
 	private boolean preferIpAddress = false;
 

@@ -50,10 +50,10 @@ public class ElectionMetrics implements MeterBinder, ApplicationListener<Abstrac
 	@Override
 	public void bindTo(MeterRegistry registry) {
 		Gauge.builder("atomix.elections.candidacies", this.elections, (current) -> current.elections().size())
-			.description("Elections in which this application is a candidate")
+			.description("Elections in which this node is a candidate")
 			.register(registry);
 		Gauge.builder("atomix.elections.led", this.elections, ElectionMetrics::led)
-			.description("Elections in which this application is the leader")
+			.description("Elections that this node leads")
 			.register(registry);
 		changes(registry, "granted", this.granted);
 		changes(registry, "revoked", this.revoked);
@@ -61,7 +61,7 @@ public class ElectionMetrics implements MeterBinder, ApplicationListener<Abstrac
 
 	private void changes(MeterRegistry registry, String event, LongAdder count) {
 		FunctionCounter.builder("atomix.elections.changes", count, LongAdder::sum)
-			.description("How often leadership was granted to this application, and revoked")
+			.description("Leaderships that were granted or revoked")
 			.tag("event", event)
 			.register(registry);
 	}

@@ -32,54 +32,49 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 public class AtomixFencingProperties {
 
 	/**
-	 * Whether a write to shared data, or the submission of a task, is refused if its
-	 * thread has lost a lock, a leadership, the run of a job or a task. Needs no
-	 * database, and is independent of the other properties of fencing.
+	 * Whether writes to shared data and submissions of tasks are fenced, independently of
+	 * the database and the other properties of fencing.
 	 */
 	private boolean sharedData = true;
 
 	/**
-	 * Whether transactions under a lock, a leadership, a job run or a task are rolled
-	 * back if this instance has lost it. They store their fencing token in a table, which
-	 * rejects those of former holders.
+	 * Whether a transaction is rolled back if this instance has lost the lock,
+	 * leadership, job run or task under which it runs.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Whether fencing also applies to transactions under a DistributedLock or a lock of
-	 * the LockRegistry.
+	 * Whether transactions under a DistributedLock or the LockRegistry are fenced.
 	 */
 	private boolean manualLocks = true;
 
 	/**
-	 * Whether fencing in the database also applies to tasks. If false, the transactions
-	 * of a task listener are only fenced by the locks and leaderships under which it
-	 * runs.
+	 * Whether a task fences the transactions of its listener. If false, only their locks
+	 * and leaderships do.
 	 */
 	private boolean taskListeners = true;
 
 	/**
-	 * Name of the table with the tokens, with its schema if necessary.
+	 * Name of the table, with its schema if necessary.
 	 */
 	private String tableName = "ATOMIX_FENCE";
 
 	/**
-	 * When to create the table if it is missing. Unless this is never, it is also created
-	 * with atomix.registry.jdbc.initialize-schema=always.
+	 * When to create the table. Unless this is never,
+	 * atomix.registry.jdbc.initialize-schema=always also creates it.
 	 */
 	private DatabaseInitializationMode initializeSchema = DatabaseInitializationMode.EMBEDDED;
 
 	/**
 	 * Bean names of the transaction managers whose database must have the table. Defaults
-	 * to the primary one. Any other is fenced if its database has the table, and
-	 * otherwise only checks its locks just before a commit.
+	 * to the primary one. Others are fenced if theirs has it.
 	 */
 	private List<String> transactionManagers = new ArrayList<>();
 
 	/**
 	 * Time after which the row of an unused lock or a completion record of exactlyOnce is
-	 * deleted, at least one hour. The fence row of a task is deleted after one hour. Zero
-	 * keeps all rows.
+	 * deleted, at least one hour. Zero keeps all rows. The row of a task is deleted after
+	 * one hour.
 	 */
 	private Duration retention = Duration.ofDays(7);
 

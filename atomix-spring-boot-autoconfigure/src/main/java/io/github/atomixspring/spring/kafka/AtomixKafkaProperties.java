@@ -27,9 +27,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixKafkaProperties {
 
 	/**
-	 * Whether a Kafka record that fails because the cluster is unavailable is delivered
-	 * again until the cluster is back. Does not apply to listeners with their own error
-	 * handler, retry topics or Kafka transactions.
+	 * Whether a record that fails because the cluster is unavailable is delivered again.
+	 * Does not apply to listeners with their own error handler, retry topics or Kafka
+	 * transactions.
 	 */
 	private boolean enabled = true;
 

@@ -29,15 +29,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixLimitsProperties {
 
 	/**
-	 * Maximum number of names that the cluster tracks for all rate limits together.
-	 * Defaults to as many as fit in 10% of the heap of this member, at 300 bytes each. A
-	 * client assumes a heap of 128 MB.
+	 * Maximum number of names of all rate limits. Defaults to what fits in 10% of the
+	 * heap, at 300 bytes each. A client assumes a heap of 128 MB.
 	 */
 	private @Nullable Integer maxNames;
 
 	/**
-	 * What to do with calls that have a new name while the maximum number of names is
-	 * reached.
+	 * What to do with calls whose name would exceed that maximum.
 	 */
 	private NameBudget.WhenFull whenFull = NameBudget.WhenFull.REJECT;
 

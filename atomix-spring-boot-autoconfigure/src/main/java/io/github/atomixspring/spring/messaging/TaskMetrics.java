@@ -55,19 +55,19 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 			register(registry, queue, "running", TaskQueueSummary::running);
 			register(registry, queue, "dead", TaskQueueSummary::dead);
 			gauge("atomix.tasks.listeners", queue, (status) -> status.summary().consumers())
-				.description("The listeners that take tasks from a queue, in the whole cluster")
+				.description("Listeners in the whole cluster")
 				.register(registry);
 			gauge("atomix.tasks.paused", queue, (status) -> status.paused() ? 1 : 0)
 				.description("Whether a queue is paused")
 				.register(registry);
 			gauge("atomix.tasks.blocked.keys", queue, TaskQueueStatus::blockedKeys)
-				.description("The ordering keys of a queue that a dead task blocks")
+				.description("Ordering keys that a dead task blocks")
 				.register(registry);
 			lastKnown("atomix.tasks.retrying", queue, () -> this.monitor.retries(queue).map(TaskRetryCounts::retrying))
-				.description("The pending, delayed and running tasks that have had an attempt without success")
+				.description("Tasks with an unsuccessful attempt that are not dead")
 				.register(registry);
 			lastKnown("atomix.tasks.failing", queue, () -> this.monitor.retries(queue).map(TaskRetryCounts::failing))
-				.description("The retrying tasks that have failed three attempts or more")
+				.description("Retrying tasks with three or more failed attempts")
 				.register(registry);
 			timers(queue).put(registry, Timers.register(registry, queue));
 		});
@@ -90,7 +90,7 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 
 	private void register(MeterRegistry registry, String queue, String state, ToLongFunction<TaskQueueSummary> count) {
 		gauge("atomix.tasks", queue, (status) -> count.applyAsLong(status.summary()))
-			.description("The tasks of a queue, in the whole cluster")
+			.description("Tasks in the whole cluster")
 			.tag("state", state)
 			.register(registry);
 	}

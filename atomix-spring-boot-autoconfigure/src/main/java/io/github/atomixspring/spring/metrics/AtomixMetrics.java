@@ -84,7 +84,7 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 		registrations.add(this.atomix.session().addObserver(new OperationMeters(registry)));
 		registrations.add(SessionMeters.bind(this.atomix.session(), registry));
 		Gauge.builder("atomix.problems", this.atomix, AtomixMetrics::countProblems)
-			.description("Warnings and problems that health shows for this node, apart from failed or missing work")
+			.description("Warnings and problems in health, apart from failed or missing work")
 			.register(registry);
 		if (this.atomix.registryStatus().isPresent()) {
 			RegistryMeters.bind(this.atomix, registry);

@@ -32,9 +32,9 @@ final class BackupMeters {
 		Meters<AtomixReplica, ScheduledBackupStatus> meters = new Meters<>(registry, replica,
 				(node) -> node.scheduledBackupStatus().orElseThrow());
 		meters.millis("atomix.storage.backup.age",
-				"Age of this member's newest scheduled backup, or the time since its start if it has none",
+				"Age of the newest scheduled backup, or else the time since the start",
 				(status) -> status.age().toMillis());
-		meters.millis("atomix.storage.backup.interval", "Time between two scheduled backups, if they are turned on",
+		meters.millis("atomix.storage.backup.interval", "Time between scheduled backups, if there are any",
 				(status) -> status.interval().toMillis());
 	}
 

@@ -67,11 +67,11 @@ class OperationMeters implements OperationObserver {
 		this.registry = registry;
 		Arrays.setAll(this.waiting, (index) -> new LongAdder());
 		Gauge.builder("atomix.operations.active", this.active, LongAdder::sum)
-			.description("Reads and writes that are waiting for a response")
+			.description("Reads and writes in progress")
 			.strongReference(true)
 			.register(registry);
 		FunctionCounter.builder("atomix.reads.local", this, (meters) -> meters.localReads.sum())
-			.description("Sequential reads that this node answered from its own copy of the data")
+			.description("Sequential reads from the copy of this node")
 			.register(registry);
 	}
 
@@ -117,7 +117,7 @@ class OperationMeters implements OperationObserver {
 
 	private void registerWaiting(@Nullable PrimitiveType type, LongAdder count) {
 		Gauge.builder("atomix.waits.active", count, LongAdder::sum)
-			.description("Threads and futures that are waiting for a lock, permit, element or reply")
+			.description("Waits that are in progress")
 			.tag("type", tag(type))
 			.strongReference(true)
 			.register(this.registry);
@@ -126,7 +126,7 @@ class OperationMeters implements OperationObserver {
 	private Timer timer(OperationKind kind, @Nullable PrimitiveType type, OperationOutcome outcome) {
 		if (kind == OperationKind.WAIT) {
 			return Timer.builder("atomix.waits")
-				.description("Waits for locks, permits, elements and replies, including those that succeed at once")
+				.description("Waits for locks, permits, elements and replies, however short")
 				.tag("type", tag(type))
 				.tag("outcome", tag(outcome))
 				.register(this.registry);

@@ -40,8 +40,7 @@ final class PersistenceMeters {
 				(status) -> status.lag().toMillis());
 		meters.bytes("atomix.persistence.size", "Size of the archive", PersistenceStatus::size);
 		meters.counter("atomix.persistence.calls", "Calls of the archive", PersistenceStatus::calls);
-		meters.counter("atomix.persistence.failures", "Calls of the archive that have failed",
-				PersistenceStatus::failures);
+		meters.counter("atomix.persistence.failures", "Failed calls of the archive", PersistenceStatus::failures);
 	}
 
 }

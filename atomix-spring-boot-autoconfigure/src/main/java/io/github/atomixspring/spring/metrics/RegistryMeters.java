@@ -35,19 +35,17 @@ final class RegistryMeters {
 				(node) -> node.registryStatus().orElseThrow());
 		meters.flag("atomix.registry.reachable", "Whether the registry can be used", RegistryStatus::reachable);
 		meters.counter("atomix.registry.calls", "Calls of the registry", RegistryStatus::calls);
-		meters.counter("atomix.registry.failures", "Calls of the registry that have failed", RegistryStatus::failures);
+		meters.counter("atomix.registry.failures", "Failed calls of the registry", RegistryStatus::failures);
 		meters.gauge("atomix.registry.epoch", "Number that grows with each takeover and each new cluster",
 				RegistryStatus::epoch);
 		meters.gauge("atomix.registry.history", "Number that grows when the cluster starts afresh",
 				RegistryStatus::history);
-		meters.gauge("atomix.registry.voters", "Number of voters, which hold the data",
-				(status) -> status.voters().size());
+		meters.gauge("atomix.registry.voters", "Number of voters", (status) -> status.voters().size());
 		if (atomix instanceof AtomixReplica) {
 			meters.gauge("atomix.registry.spares", "Number of spares", (status) -> status.spares().size());
 			meters.flag("atomix.registry.voter", "Whether this node is a voter", RegistryStatus::voter);
-			meters.flag("atomix.registry.paused", "Whether the cluster is paused because its lease has expired",
-					RegistryStatus::paused);
-			meters.millis("atomix.registry.lease", "Time left on the lease of the cluster, or NaN on a spare",
+			meters.flag("atomix.registry.paused", "Whether the cluster is paused", RegistryStatus::paused);
+			meters.millis("atomix.registry.lease", "Time left on the lease, or NaN on a spare",
 					(status) -> (status.voter()) ? status.lease().toMillis() : Double.NaN);
 		}
 	}

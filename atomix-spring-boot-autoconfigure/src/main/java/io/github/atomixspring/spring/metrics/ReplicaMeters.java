@@ -64,8 +64,7 @@ class ReplicaMeters implements MeterBinder {
 		Meters<ReplicaMeters, NodeStatus> meters = new Meters<>(registry, this, (self) -> self.status.get());
 		meters.flag("atomix.member.running", "Whether this member takes part in its cluster",
 				(status) -> status.state() == NodeState.RUNNING);
-		meters.gauge("atomix.member.voters",
-				"Voters of the cluster, including stopped ones, or NaN if this member is not one of them",
+		meters.gauge("atomix.member.voters", "Voters, including stopped ones, or NaN on a non-voter",
 				ReplicaMeters::countVoters);
 		int partitions = this.status.get().partitions().size();
 		for (int partition = 0; partition < partitions; partition++) {
@@ -83,9 +82,9 @@ class ReplicaMeters implements MeterBinder {
 				(status) -> status.leader() != null);
 		meters.gauge("atomix.raft.term", "Raft term, which grows with each Raft election", PartitionStatus::term);
 		meters.gauge("atomix.raft.log.last.index", "Position of the last log entry", PartitionStatus::lastIndex);
-		meters.gauge("atomix.raft.log.commit.index", "Position of the last log entry that a majority is known to have",
+		meters.gauge("atomix.raft.log.commit.index", "Position of the last committed log entry",
 				PartitionStatus::commitIndex);
-		meters.gauge("atomix.raft.log.applied.index", "Position of the last log entry that was applied to the data",
+		meters.gauge("atomix.raft.log.applied.index", "Position of the last applied log entry",
 				PartitionStatus::appliedIndex);
 		meters.gauge("atomix.raft.snapshot.index", "Position of the last snapshot, or -1",
 				PartitionStatus::snapshotIndex);
@@ -101,10 +100,10 @@ class ReplicaMeters implements MeterBinder {
 			StorageStatus storage = self.status.get().storage();
 			return (storage != null && storage.free() >= 0) ? storage : null;
 		});
-		meters.bytes("atomix.storage.free", "Free space of the disk of this member", StorageStatus::free);
-		meters.bytes("atomix.storage.required", "Free disk space below which this member rejects writes",
+		meters.bytes("atomix.storage.free", "Free disk space", StorageStatus::free);
+		meters.bytes("atomix.storage.required", "Free disk space below which writes are rejected",
 				StorageStatus::required);
-		meters.flag("atomix.storage.short", "Whether this member rejects writes for lack of disk space",
+		meters.flag("atomix.storage.short", "Whether writes are rejected for lack of disk space",
 				(storage) -> !storage.hasRoom());
 	}
 
@@ -113,11 +112,10 @@ class ReplicaMeters implements MeterBinder {
 			MemoryStatus memory = self.status.get().memory();
 			return (memory != null && memory.limit() > 0) ? memory : null;
 		});
-		meters.bytes("atomix.memory.used",
-				"Heap that long-lived objects use on this member, after the last garbage collection",
+		meters.bytes("atomix.memory.used", "Heap of long-lived objects after the last garbage collection",
 				MemoryStatus::used);
-		meters.bytes("atomix.memory.limit", "Heap use above which this member rejects writes", MemoryStatus::limit);
-		meters.flag("atomix.memory.short", "Whether this member rejects writes for lack of heap",
+		meters.bytes("atomix.memory.limit", "Heap use above which writes are rejected", MemoryStatus::limit);
+		meters.flag("atomix.memory.short", "Whether writes are rejected for lack of heap",
 				(memory) -> !memory.hasRoom());
 	}
 
@@ -142,29 +140,24 @@ class ReplicaMeters implements MeterBinder {
 			.register(registry);
 		Meters<ReplicaMeters, GatewayStatistics> meters = new Meters<>(registry, this,
 				(self) -> self.statistics.get().gateway());
-		meters.gauge("atomix.gateway.serving",
-				"Partitions for which this member is the Raft leader and serves the sessions",
+		meters.gauge("atomix.gateway.serving", "Partitions that this member serves as Raft leader",
 				GatewayStatistics::serving);
-		meters.gauge("atomix.gateway.queue.size", "Batches of requests that wait for the next log entry",
+		meters.gauge("atomix.gateway.queue.size", "Batches that wait for the next log entry",
 				GatewayStatistics::queued);
-		meters.bytes("atomix.gateway.queue.bytes", "Size of the batches that wait for the next log entry",
-				GatewayStatistics::queuedBytes);
+		meters.bytes("atomix.gateway.queue.bytes", "Size of the waiting batches", GatewayStatistics::queuedBytes);
 		meters.gauge("atomix.gateway.entries.uncommitted", "Log entries that a majority has yet to confirm",
 				GatewayStatistics::entriesInFlight);
 		meters.counter("atomix.gateway.reigns", "How often this member became the Raft leader",
 				GatewayStatistics::reigns);
-		meters.counter("atomix.gateway.entries", "Log entries that this member appended for the sessions",
-				GatewayStatistics::entries);
-		meters.counter("atomix.gateway.submissions", "Batches of writes, keep-alives and other requests in log entries",
+		meters.counter("atomix.gateway.entries", "Appended log entries", GatewayStatistics::entries);
+		meters.counter("atomix.gateway.submissions", "Batches of requests in log entries",
 				GatewayStatistics::submissions);
-		meters.counter("atomix.gateway.entry.bytes", "Size of the log entries that this member appended",
-				GatewayStatistics::bytes);
-		meters.counter("atomix.gateway.refusals", "Batches that have to be sent again because too many were waiting",
+		meters.counter("atomix.gateway.entry.bytes", "Size of the appended log entries", GatewayStatistics::bytes);
+		meters.counter("atomix.gateway.refusals", "Batches sent back because too many were waiting",
 				GatewayStatistics::refusals);
-		meters.counter("atomix.gateway.commands.refused",
-				"Writes that were rejected for lack of disk space or heap, or during an outage of the archive",
+		meters.counter("atomix.gateway.commands.refused", "Writes rejected for lack of disk space, heap or the archive",
 				GatewayStatistics::refusedCommands);
-		meters.counter("atomix.sessions.expired", "Sessions that expired while this member was the Raft leader",
+		meters.counter("atomix.sessions.expired", "Sessions that expired under this Raft leader",
 				GatewayStatistics::expiredSessions);
 	}
 

@@ -41,7 +41,7 @@ final class SessionMeters implements SessionListener {
 		for (SessionState state : SessionState.values()) {
 			this.changes.put(state,
 					Counter.builder("atomix.session.changes")
-						.description("How often the session of this node entered a state")
+						.description("How often the session entered a state")
 						.tag("state", OperationMeters.tag(state))
 						.register(registry));
 		}
@@ -55,13 +55,12 @@ final class SessionMeters implements SessionListener {
 		Gauge
 			.builder("atomix.session.connected", session,
 					(current) -> (current.state() == SessionState.CONNECTED) ? 1 : 0)
-			.description("Whether the session is connected, so that this node can rely on its locks")
+			.description("Whether the session is connected")
 			.register(registry);
 		NodeFencing fencing = CallerContext.of(session).fencing();
 		if (fencing.fencesSharedData()) {
 			FunctionCounter.builder("atomix.fencing.refusals", fencing, NodeFencing::refusals)
-				.description(
-						"Writes to shared data that were refused, because their thread had lost a lock or a leadership")
+				.description("Writes to shared data that fencing refused")
 				.register(registry);
 		}
 		return session.addListener(new SessionMeters(registry));

@@ -27,9 +27,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixRabbitProperties {
 
 	/**
-	 * Whether a RabbitMQ listener that fails because the cluster is unavailable is called
-	 * again until the cluster is back. Does not apply to containers with their own
-	 * advice, retries or transactions, or with another acknowledge mode than AUTO.
+	 * Whether a listener that fails because the cluster is unavailable is called again.
+	 * Only applies to containers in acknowledge mode AUTO without their own advice,
+	 * retries or transactions.
 	 */
 	private boolean enabled = true;
 

@@ -29,28 +29,27 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixJobsProperties {
 
 	/**
-	 * Whether this instance runs its jobs. If false, it can still show and control them.
+	 * Whether this instance runs its jobs. It can control them either way.
 	 */
 	private boolean autoStartup = true;
 
 	/**
-	 * Number of entries that the history of each job keeps, from 1 to 10000. A stored
-	 * schedule keeps at most 10.
+	 * Number of entries in the history of each job, from 1 to 10000. A stored schedule
+	 * keeps at most 10.
 	 */
 	private int historySize = 100;
 
 	/**
-	 * Maximum time to wait at shutdown for running jobs before they are interrupted.
-	 * Unless it is set, the longer of spring.lifecycle.timeout-per-shutdown-phase and
-	 * spring.task.scheduling.shutdown.await-termination-period applies if that exceeds 30
-	 * seconds. That period only counts if await-termination is on.
+	 * Time to wait at shutdown before running jobs are interrupted. Unless it is set,
+	 * spring.lifecycle.timeout-per-shutdown-phase or the await-termination-period of a
+	 * scheduler that awaits termination applies, whichever is longer, if that exceeds 30
+	 * seconds.
 	 */
 	private Duration shutdownTimeout = Duration.ofSeconds(20);
 
 	/**
-	 * Maximum number of runs that this instance executes at the same time. Further runs
-	 * wait, or start on another instance. Unless it is set, it is at least the number of
-	 * annotated jobs.
+	 * Maximum number of simultaneous runs on this instance. Unless it is set, it is at
+	 * least the number of annotated jobs.
 	 */
 	private int maxConcurrentRuns = 64;
 

@@ -114,7 +114,7 @@ public class JobMetrics implements MeterBinder {
 					Gauge
 						.builder("atomix.jobs.failing",
 								() -> measure(states, (state, now) -> state.isFailing() ? 1 : 0, Double::sum))
-						.description("Whether no run has succeeded, on any node, since one has failed or was abandoned")
+						.description("Whether no run has succeeded on any node since one failed or was abandoned")
 						.tag("name", name)
 						.register(this.registry),
 					Gauge.builder("atomix.jobs.paused", () -> measure(states, Meters::paused, Double::sum))
@@ -125,13 +125,13 @@ public class JobMetrics implements MeterBinder {
 						.builder("atomix.jobs.overdue",
 								() -> (this.jobs.isManualOnly(name)) ? 0 : measure(states, Meters::overdue, Math::max),
 								TimeUnit.MILLISECONDS)
-						.description("How long the oldest scheduled run that has not started is overdue")
+						.description("How long the oldest waiting run is overdue")
 						.tag("name", name)
 						.register(this.registry),
 					TimeGauge
 						.builder("atomix.jobs.running", () -> measure(states, Meters::running, Math::max),
 								TimeUnit.MILLISECONDS)
-						.description("How long the run in progress has lasted on any node, or 0 if there is none")
+						.description("Age of the run in progress on any node, or 0")
 						.tag("name", name)
 						.register(this.registry),
 					TimeGauge
@@ -192,7 +192,7 @@ public class JobMetrics implements MeterBinder {
 
 		private Counter missed(String job) {
 			return Counter.builder("atomix.jobs.missed")
-				.description("Scheduled runs that this node has recorded as missed")
+				.description("Missed runs that this node has recorded")
 				.tag("name", job)
 				.register(this.registry);
 		}

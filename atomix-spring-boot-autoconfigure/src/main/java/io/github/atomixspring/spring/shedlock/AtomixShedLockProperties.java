@@ -27,14 +27,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixShedLockProperties {
 
 	/**
-	 * Whether to store the locks of ShedLock in the cluster, unless the application has
+	 * Whether to store ShedLock's locks in the cluster, unless the application has
 	 * another lock provider.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Name of the map that stores the locks. Give applications different maps if they
-	 * share a cluster but must not share locks.
+	 * Name of the map that stores the locks.
 	 */
 	private String map = "shedlock";
 

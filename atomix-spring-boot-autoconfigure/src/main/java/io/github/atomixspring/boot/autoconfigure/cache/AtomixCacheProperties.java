@@ -44,8 +44,8 @@ public class AtomixCacheProperties {
 	private boolean enabled = false;
 
 	/**
-	 * Prefix of the names of the maps that store the caches. Give applications different
-	 * prefixes if they share a cluster but must not share caches.
+	 * Prefix of the names of the maps that store the caches. Applications that share a
+	 * cluster but not their caches need different ones.
 	 */
 	private String prefix = "cache:";
 
@@ -56,9 +56,8 @@ public class AtomixCacheProperties {
 	private @Nullable Duration timeToLive;
 
 	/**
-	 * Maximum heap that all caches together may use on each member. Beyond it, the
-	 * largest cache loses its oldest entries. Defaults to 10% of the heap, and on a
-	 * client to 10% of 128 MB.
+	 * Maximum heap for all caches on each member. Defaults to 10% of the heap, or of 128
+	 * MB on a client. Beyond it, the largest cache loses its oldest entries.
 	 */
 	private @Nullable DataSize maxSize;
 
@@ -74,20 +73,19 @@ public class AtomixCacheProperties {
 	private @Nullable ReadConsistency readConsistency;
 
 	/**
-	 * Maximum number of entries in the near cache, a local copy on each instance. By
-	 * default there is no near cache.
+	 * Maximum number of entries that each instance copies locally. By default none.
 	 */
 	private @Nullable Integer nearCacheEntries;
 
 	/**
-	 * Maximum time to wait for a value that another thread or instance is loading. Local
-	 * caches only have this limit if you set it.
+	 * Maximum wait for a value that another caller is loading. Local caches only have
+	 * this limit if you set it.
 	 */
 	private Duration loadTimeout = Duration.ofMinutes(1);
 
 	/**
-	 * Whether all cache operations fail immediately while this instance has no session
-	 * with the cluster, including those that could continue without the cache.
+	 * Whether all cache operations fail while this instance has no session, instead of
+	 * bypassing the cache.
 	 */
 	private boolean failFast = false;
 
@@ -97,8 +95,8 @@ public class AtomixCacheProperties {
 	private boolean transactionAware = false;
 
 	/**
-	 * Whether the caller of a method that returns a future waits for the lookup, so that
-	 * the method runs on its thread. This also applies to local caches.
+	 * Whether a cached method that returns a future runs on the thread of its caller,
+	 * which waits for the lookup. Also applies to local caches.
 	 */
 	private boolean blockingFutures = true;
 
@@ -219,28 +217,24 @@ public class AtomixCacheProperties {
 	public static class Local {
 
 		/**
-		 * Whether to send evictions from the application's own cache manager, such as
-		 * Caffeine's, to all instances.
+		 * Whether to send the evictions of the application's own cache manager to all
+		 * instances.
 		 */
 		private boolean enabled = false;
 
 		/**
-		 * Name of the topic that carries the evictions. Give applications different
-		 * topics if they share a cluster but not their data.
+		 * Name of the topic that carries the evictions.
 		 */
 		private String topic = "cache-evictions";
 
 		/**
-		 * Time after which an eviction that is still waiting fails. It should be longer
-		 * than the session timeout.
+		 * Time after which a waiting eviction fails. Keep it above the session timeout.
 		 */
 		private Duration timeout = Duration.ofSeconds(30);
 
 		/**
-		 * Time after which an eviction that the cluster has accepted returns normally,
-		 * even if an instance has not confirmed it. An instance that is cut off can then
-		 * return the old value until its session timeout. By default it waits for all
-		 * instances.
+		 * Time after which an eviction returns even if an instance has not confirmed it,
+		 * and so may still return the old value. By default it waits for all.
 		 */
 		private @Nullable Duration maxWait;
 
@@ -285,41 +279,38 @@ public class AtomixCacheProperties {
 	public static class Cache {
 
 		/**
-		 * Type of the keys. By default any type that needs no declaration is accepted.
+		 * Type of the keys. By default any that needs no declaration.
 		 */
 		private @Nullable String keyType;
 
 		/**
-		 * Type of the values, such as com.example.Price or
-		 * java.util.List&lt;com.example.Price&gt;. Defaults to the return types of the
-		 * methods that use the cache, or to any simple type.
+		 * Type of the values, such as java.util.List&lt;com.example.Price&gt;. Defaults
+		 * to the return types of the cache's methods, or to any simple type.
 		 */
 		private @Nullable String valueType;
 
 		/**
-		 * Time to live of entries. Defaults to the setting for all caches.
+		 * Time to live of this cache's entries.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Whether to cache null values. Defaults to the setting for all caches.
+		 * Whether to cache null values in this cache.
 		 */
 		private @Nullable Boolean cacheNullValues;
 
 		/**
-		 * Consistency of lookups. Defaults to the setting for all caches.
+		 * Consistency of lookups in this cache.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Maximum number of entries in the near cache, or zero for none. Defaults to the
-		 * setting for all caches.
+		 * Size of this cache's near cache, or zero for none.
 		 */
 		private @Nullable Integer nearCacheEntries;
 
 		/**
-		 * Maximum time to wait for a value that another thread or instance is loading.
-		 * Defaults to the setting for all caches.
+		 * Load timeout of this cache.
 		 */
 		private @Nullable Duration loadTimeout;
 
@@ -331,9 +322,8 @@ public class AtomixCacheProperties {
 		private boolean keepOnRollback;
 
 		/**
-		 * Whether a stored value that lacks a property of its class is still a hit. Use
-		 * this for values that cannot be loaded again. The cache then evicts nothing to
-		 * make room.
+		 * Whether a value that lacks a property of its class is still a hit. The cache
+		 * then evicts nothing to make room.
 		 */
 		private boolean keepOnClassChange;
 

@@ -31,34 +31,30 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixOutboxProperties {
 
 	/**
-	 * Whether each task that is submitted in a database transaction, and each schedule
-	 * that is stored or deleted in one, takes effect only with the commit. If false, only
-	 * the calls that ask for that do, and a rollback does not undo the others.
+	 * Whether tasks and stored schedules in a transaction take effect only with its
+	 * commit. If false, a rollback only undoes the calls that ask for that.
 	 */
 	private Boolean submitAfterCommit = true;
 
 	/**
-	 * Whether this instance forwards rows to the cluster. It writes them either way. By
-	 * default it does, but while atomix.work.start=never holds its work back, it leaves
-	 * the rows from before its start alone, since a restore would delete their tasks.
+	 * Whether this instance forwards rows to the cluster. By default it does, except for
+	 * rows from before its start while atomix.work.start=never holds its work back.
 	 */
 	private @Nullable Boolean forward;
 
 	/**
-	 * Name of the table in the application's database, with its schema if necessary.
+	 * Name of the table, with its schema if necessary.
 	 */
 	private String tableName = "ATOMIX_OUTBOX";
 
 	/**
-	 * When to create the table if it is missing. Defaults to
-	 * atomix.registry.jdbc.initialize-schema.
+	 * When to create the table. Defaults to atomix.registry.jdbc.initialize-schema.
 	 */
 	private @Nullable SchemaInitialization initializeSchema;
 
 	/**
 	 * Whether to wrap Reactor's operators, so that tasks and stored schedules can wait
-	 * for the commit of a reactive transaction. Only applies with a reactive transaction
-	 * manager.
+	 * for the commit of a reactive transaction.
 	 */
 	private boolean reactorHook = true;
 
