@@ -215,7 +215,7 @@ class GrafanaDashboardTests {
 	}
 
 	private static List<String> alerts() {
-		return Stream.of(find(RULE, "../deploy/prometheus/atomix-rules.yml"), find(ALERT, "setups/changing-members.md"))
+		return Stream.of(find(RULE, "../deploy/prometheus/atomix-rules.yml"), find(ALERT, "setups/fixed-members.md"))
 			.flatMap(List::stream)
 			.toList();
 	}

@@ -49,7 +49,7 @@ import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples and the steps of {@code docs/production/leaving.md}.
+ * The export and the import of {@code docs/production/backups.md}.
  */
 @Tag("full-length")
 class LeavingSnippetsTests {
@@ -80,18 +80,16 @@ class LeavingSnippetsTests {
 			this.cluster.node().taskQueue("mails", String.class).submit("anna");
 			WorkTransfer transfer = context.getBean(WorkTransfer.class);
 			Path file = this.directory.resolve("work.jsonl");
-			// tag::export[]
 			try (OutputStream output = Files.newOutputStream(file)) {
 				transfer.exportTo(output);
 			}
-			// end::export[]
 			assertThat(file).content().contains("\"queue\":\"mails\"");
 		});
 	}
 
 	@Test
 	void fileOfThePageIsImportedAndExportedOverHttp() throws IOException {
-		List<String> example = Files.readAllLines(Path.of("../docs/production/leaving.md"))
+		List<String> example = Files.readAllLines(Path.of("../docs/production/backups.md"))
 			.stream()
 			.filter((line) -> line.startsWith("{"))
 			.toList();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/setups/partitions.md}.
+ * The tagged names of {@code docs/setups/fixed-members.md}.
  */
 @ExtendWith(SingleMember.class)
 class PartitionsSnippetsTests {
@@ -33,7 +33,6 @@ class PartitionsSnippetsTests {
 	@Test
 	void tags() {
 		Atomix atomix = SingleMember.atomix();
-		// tag::tags[]
 		DistributedMap<String, Integer> stock = atomix.map("stock{shop-1}", String.class, Integer.class);
 		DistributedMap<String, String> orders = atomix.map("orders{shop-1}", String.class, String.class);
 		DistributedLock lock = atomix.lock("{shop-1}");
@@ -50,7 +49,6 @@ class PartitionsSnippetsTests {
 		finally {
 			lock.unlock();
 		}
-		// end::tags[]
 		assertThat(stock.get("tea")).isEqualTo(4);
 	}
 

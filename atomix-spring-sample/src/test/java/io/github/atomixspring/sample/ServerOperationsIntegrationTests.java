@@ -46,14 +46,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Operates standalone servers with the variables and commands that
- * {@code docs/setups/changing-members.md} and {@code docs/production/backups.md} print.
- * Only addresses and directories differ.
+ * {@code docs/setups/fixed-members.md} and {@code docs/production/backups.md} print. Only
+ * addresses and directories differ.
  */
 @Tag("full-length")
 @EnabledOnOs(OS.LINUX)
 class ServerOperationsIntegrationTests {
 
-	private static final Path PAGE = Path.of("../docs/setups/changing-members.md");
+	private static final Path PAGE = Path.of("../docs/setups/fixed-members.md");
 
 	private static final Path BACKUPS_PAGE = Path.of("../docs/production/backups.md");
 

@@ -47,8 +47,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.util.Assert;
 
 /**
- * Takes the kiosk through the steps of {@code docs/setups/changing-members.md}. Each
- * change ends with three members and a client.
+ * Takes the kiosk through the steps of {@code docs/setups/fixed-members.md}. Each change
+ * ends with three members and a client.
  */
 final class MemberChanges {
 

@@ -48,23 +48,21 @@ class PlannedRoundTests {
 	}
 
 	@Test
-	void requestsToFixedMembersAreThoseOfTheManual() {
-		assertThat(Path.of("../../docs/setups/changing-members.md")).content()
-			.contains(MemberChanges.MEMBER.formatted("n4=10.0.0.4:5679"), MemberChanges.MEMBER.formatted("n4"),
-					PlannedChanges.BACKUP.formatted("shop"));
+	void requestsAreThoseOfTheManual() {
+		assertThat(Path.of("../../docs/setups/fixed-members.md")).content()
+			.contains(MemberChanges.MEMBER.formatted("n4=10.0.0.4:5679"), MemberChanges.MEMBER.formatted("n4"));
 		assertThat(Path.of("../../docs/production/backups.md")).content()
 			.contains("$dir/atomix.restore", PlannedChanges.BACKUP.formatted("shop"),
-					PlannedChanges.RESTORE.formatted("shop"));
+					PlannedChanges.RESTORE.formatted("shop"),
+					"java -jar shop.jar --atomix.cluster.name=shop --atomix.work.start=never");
 	}
 
 	@Test
-	void statementsAndRequestsAreThoseOfTheManual() throws IOException {
+	void statementsAreThoseOfTheManual() throws IOException {
 		String page = Files.readString(Path.of("../../docs/production/planned-changes.md"));
 		assertThat(page.replaceAll("(?m)^ +", "")).contains(PlannedChanges.MAKE_READ_ONLY, PlannedChanges.COUNT_WRITERS,
 				PlannedChanges.STANDBY_IS_CURRENT, PlannedChanges.PROMOTE, PlannedChanges.END_SESSIONS,
-				PlannedChanges.COUNT_OUTBOX.formatted("shop"), PlannedChanges.BACKUP.formatted("shop"),
-				"java -jar shop.jar --atomix.cluster.name=store --atomix.work.start=never",
-				PlannedChanges.RESTORE.formatted("shop"), PlannedChanges.DELETE_CLUSTER + "\n```");
+				PlannedChanges.COUNT_OUTBOX.formatted("shop"), PlannedChanges.DELETE_CLUSTER + "\n```");
 	}
 
 }
