@@ -42,7 +42,6 @@ class SearchIndexer {
 		this.atomix = atomix;
 	}
 
-	// tag::long-work[]
 	@Locked(lock = "search-index", maxWait = "1m")
 	void reindex() {
 		HeldLock lock = HeldLock.current().orElseThrow();
@@ -51,14 +50,11 @@ class SearchIndexer {
 			this.index.add(product, lock.fencingToken());
 		}
 	}
-	// end::long-work[]
 
-	// tag::skip[]
 	@Locked(lock = "search-index", maxWait = "0", otherwise = Otherwise.SKIP)
 	void rebuildUnlessRunning() {
 		this.index.rebuild();
 	}
-	// end::skip[]
 
 	@SkipIfRunning("search-index")
 	void clearUnlessRunning() {

@@ -27,12 +27,10 @@ class SupplierElection {
 	private static final Log logger = LogFactory.getLog(SupplierElection.class);
 
 	Registration campaign(Atomix atomix) {
-		// tag::campaign[]
 		DistributedLeaderElection election = atomix.election("supplier-feed");
 		Registration registration = election
 			.observe((event) -> logger.info("The leader is " + event.leadership().leader()));
 		election.campaign("importer-frankfurt");
-		// end::campaign[]
 		return registration;
 	}
 

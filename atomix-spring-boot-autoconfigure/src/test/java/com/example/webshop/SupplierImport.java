@@ -52,7 +52,6 @@ class SupplierImport {
 	}
 	// end::long-work[]
 
-	// tag::other-thread[]
 	@LeaderOnly("supplier-feed")
 	CompletableFuture<Void> rebuildIndex(Executor executor) {
 		Leadership leadership = Leadership.current().orElseThrow();
@@ -62,7 +61,6 @@ class SupplierImport {
 			}
 		}, executor);
 	}
-	// end::other-thread[]
 
 	// tag::callbacks[]
 	@OnLeadershipGranted("supplier-feed")

@@ -103,11 +103,9 @@ class WebshopTests {
 			.run((context) -> {
 				ClusterJobs jobs = context.getBean(ClusterJobs.class);
 				await().ignoreException(NoSuchJobException.class).until(() -> jobs.job("sales-report").next() != null);
-				// tag::operate[]
 				jobs.pause("sales-report");
 				jobs.resume("sales-report");
 				jobs.runNow("sales-report");
-				// end::operate[]
 				await().untilAsserted(() -> then(this.billing).should().sendSalesReport());
 			});
 	}

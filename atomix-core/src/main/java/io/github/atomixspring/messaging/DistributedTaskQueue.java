@@ -29,8 +29,8 @@ import io.github.atomixspring.primitive.Registration;
  * it until that consumer has acknowledged it. If the consumer is closed or its session
  * ends before that, the task returns to its place and goes to another consumer. The first
  * one may then still be working on it; use {@link Task#fencingToken()} to reject its
- * writes. Tasks are pushed to consumers, without polling. A consumer never has more tasks
- * than its parallelism.
+ * writes to systems that Atomix does not fence. Tasks are pushed to consumers, without
+ * polling. A consumer never has more tasks than its parallelism.
  * <p>
  * Inject a queue with {@code @Primitive}, get it from
  * {@code atomix.taskQueue(name, type)}, or declare it under {@code atomix.task-queues}.

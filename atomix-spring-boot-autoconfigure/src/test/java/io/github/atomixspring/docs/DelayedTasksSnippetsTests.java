@@ -85,9 +85,7 @@ class DelayedTasksSnippetsTests {
 	void afterCommit() {
 		DistributedTaskQueue<Mail> mails = this.mails;
 		Mail confirmation = this.reminder;
-		// tag::commit[]
 		mails.submit(confirmation, TaskOptions.now().afterCommit());
-		// end::commit[]
 		assertThat(mails.statistics().pending()).isOne();
 	}
 
@@ -98,10 +96,8 @@ class DelayedTasksSnippetsTests {
 		mails.submit(this.reminder, TaskOptions.after(Duration.ofDays(3)).withKey("order-17"));
 		new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
 			.executeWithoutResult((status) -> {
-				// tag::immediately[]
 				mails.immediately().submit(alert);
 				mails.immediately().cancel("order-17");
-				// end::immediately[]
 				status.setRollbackOnly();
 			});
 		assertThat(mails.statistics().pending()).isOne();

@@ -54,10 +54,8 @@ class FinishedTasksSnippetsTests {
 	}
 
 	private static boolean wasSent(Atomix atomix) {
-		// tag::find[]
 		List<FinishedTask> records = atomix.taskQueueAdmin().findFinished("order-mails", "order-17").join();
 		boolean sent = records.stream().anyMatch((task) -> task.outcome() == FinishedTask.Outcome.COMPLETED);
-		// end::find[]
 		return sent;
 	}
 

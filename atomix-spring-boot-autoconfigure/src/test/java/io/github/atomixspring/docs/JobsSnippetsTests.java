@@ -68,8 +68,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.timeout;
 
 /**
- * The examples of {@code docs/guides/jobs.md} and {@code docs/details/jobs.md}, and those
- * of jobs in {@code docs/start/migrating.md}.
+ * The examples of {@code docs/guides/jobs.md}, and those of jobs in
+ * {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
 @Tag("full-length")
@@ -150,13 +150,11 @@ class JobsSnippetsTests {
 		this.runner.withBean("tenant-report", TenantReport.class, this.mailer).run((context) -> {
 			ClusterJobs jobs = context.getBean(ClusterJobs.class);
 			Instant trialStart = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
-			// tag::dates[]
 			JobSchedule trial = JobSchedule.fixedRate(Duration.ofDays(1))
 				.startAt(trialStart)
 				.endAt(trialStart.plus(Duration.ofDays(30)))
 				.maxAttempts(5)
 				.backoff(Duration.ofMinutes(1));
-			// end::dates[]
 			ReportRequest request = new ReportRequest(18, "pdf");
 			jobs.schedule("report-18", trial, "tenant-report", request);
 			assertThat(jobs.job("report-18").next()).isEqualTo(trialStart);
@@ -242,13 +240,11 @@ class JobsSnippetsTests {
 
 	static class Before extends Reports {
 
-		// tag::before[]
 		@Scheduled(cron = "0 0 2 * * *", zone = "Europe/Paris")
 		@SchedulerLock(name = "report", lockAtMostFor = "30m", lockAtLeastFor = "1m")
 		void report() {
 			writeReport();
 		}
-		// end::before[]
 
 	}
 

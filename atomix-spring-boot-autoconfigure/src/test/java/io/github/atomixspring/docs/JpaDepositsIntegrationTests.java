@@ -26,7 +26,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -95,12 +94,36 @@ class JpaDepositsIntegrationTests {
 			String port = context.getEnvironment().getRequiredProperty("local.server.port");
 			assertThat(deposit(List.of(port), CLIENTS)).containsOnly(200);
 			assertThat(jdbc.queryForObject("SELECT balance FROM account", Integer.class)).isEqualTo(CLIENTS);
+		}
+	}
 
-			jdbc.execute("INSERT INTO account VALUES (2, 0)");
+	@Test
+	void transfersInBothDirectionsNeitherDeadlockNorLoseAnUpdate() throws Exception {
+		ExecutorService clients = Executors.newFixedThreadPool(8);
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.NONE)
+			.run()) {
+			JdbcTemplate jdbc = createAccount(context.getBean(DataSource.class));
+			jdbc.execute("INSERT INTO account VALUES (2, 0), (3, 0)");
 			Accounts accounts = context.getBean(Accounts.class);
-			IntStream.range(0, 10).parallel().forEach((i) -> accounts.transfer(1 + i % 2, 2 - i % 2, 2 - i % 2));
-			assertThat(jdbc.queryForList("SELECT balance FROM account ORDER BY id", Integer.class))
-				.containsExactly(CLIENTS - 5, 5);
+			long[] balances = new long[3];
+			List<Future<?>> transfers = new ArrayList<>();
+			for (int i = 0; i < 120; i++) {
+				int from = i % 3;
+				int to = (from + 1 + i % 2) % 3;
+				long amount = i + 1;
+				balances[from] -= amount;
+				balances[to] += amount;
+				transfers.add(clients.submit(() -> accounts.transfer(from + 1, to + 1, amount)));
+			}
+			for (Future<?> transfer : transfers) {
+				transfer.get();
+			}
+			assertThat(jdbc.queryForList("SELECT balance FROM account ORDER BY id", Long.class))
+				.containsExactly(balances[0], balances[1], balances[2]);
+		}
+		finally {
+			clients.shutdownNow();
 		}
 	}
 
@@ -219,13 +242,11 @@ class JpaDepositsIntegrationTests {
 		@PersistenceContext
 		private EntityManager entityManager;
 
-		// tag::service[]
 		@Locked("account-#{#id}")
 		@Transactional
 		void deposit(long id, long amount) {
 			this.entityManager.find(Account.class, id).deposit(amount);
 		}
-		// end::service[]
 
 		// tag::transfer[]
 		@Locked("account-#{{#from, #to}}")
@@ -250,7 +271,6 @@ class JpaDepositsIntegrationTests {
 			this.accounts = accounts;
 		}
 
-		// tag::controller[]
 		@PostMapping("/accounts/{id}/deposits")
 		void deposit(@PathVariable long id) {
 			if (this.entityManager.find(Account.class, id) == null) {
@@ -258,7 +278,6 @@ class JpaDepositsIntegrationTests {
 			}
 			this.accounts.deposit(id, 1);
 		}
-		// end::controller[]
 
 	}
 

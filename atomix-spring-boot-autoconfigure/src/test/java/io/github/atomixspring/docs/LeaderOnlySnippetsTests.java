@@ -437,12 +437,10 @@ class LeaderOnlySnippetsTests {
 	@Configuration(proxyBeanMethods = false)
 	static class Lifecycles {
 
-		// tag::lifecycle[]
 		@Bean
 		LeaderLifecycle importLifecycle(LeaderElections elections, Poller poller) {
 			return new LeaderLifecycle(elections, "import", poller);
 		}
-		// end::lifecycle[]
 
 		@Bean
 		Poller poller() {

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/details/locks.md}.
+ * The locks that {@code docs/guides/locks.md} takes by hand.
  */
 @ExtendWith(SingleMember.class)
 class LocksSnippetsTests {
@@ -98,9 +98,7 @@ class LocksSnippetsTests {
 	void force() {
 		DistributedLock lock = this.atomix.lock("force");
 		lock.lock();
-		// tag::force[]
 		lock.holder().ifPresent((holder) -> lock.forceUnlock(holder.fencingToken()));
-		// end::force[]
 		assertThat(lock.isLocked()).isFalse();
 		await().until(() -> !lock.isHeldByCurrentThread());
 	}

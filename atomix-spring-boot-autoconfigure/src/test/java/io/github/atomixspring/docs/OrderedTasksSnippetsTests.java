@@ -42,7 +42,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * The examples of ordering keys and {@code exactlyOnce} in {@code docs/guides/tasks.md},
- * and of the limits of a listener in {@code docs/details/tasks.md}.
+ * and of the limits of a listener.
  */
 @ExtendWith(SingleMember.class)
 @Tag("full-length")
@@ -120,13 +120,11 @@ class OrderedTasksSnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::limits[]
 		@TaskListener(queue = "bookings", concurrency = "4", clusterConcurrency = "6", timeout = "30s",
 				maxAttempts = "1")
 		void book(Integer cents) {
 			this.ledger.book(cents);
 		}
-		// end::limits[]
 
 	}
 

@@ -93,7 +93,7 @@ class SuspendingFunctionsTests {
 	@Test
 	fun exampleOfThePageRuns() = runBlocking<Unit> {
 		assertThat(orders.ship(7)).matches("7 shipped with token \\d+")
-		val example = File("../docs/details/locks.md").readText().substringAfter("```kotlin").substringBefore("```")
+		val example = File("../docs/guides/locks.md").readText().substringAfter("```kotlin").substringBefore("```")
 		assertThat(File("src/test/kotlin/io/github/atomixspring/docs/SuspendingFunctionsTests.kt").readText())
 			.containsIgnoringWhitespaces(example)
 	}
