@@ -35,6 +35,7 @@ import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -80,7 +81,7 @@ final class AnnotationSystem extends MethodSystem {
 			case CONCURRENCY_1, CONCURRENCY_24 -> this.methods::concurrent;
 			case SHARED_CACHE_1 -> cacheHits(this.methods::shared);
 			case NEAR_CACHE_1 -> cacheHits(this.methods::near);
-			case LOCAL_CACHE_1 -> cacheHits(startLocalCache()::local);
+			case LOCAL_CACHE_1 -> cacheHits(withLocalCaches(LocalCache.class, this.atomix)::local);
 			case MAP_1 -> reads(this.atomix.map("plain", strings));
 			case NEAR_MAP_1 -> reads(this.atomix.map("near", strings.withNearCache()));
 			case WRITE_MAP_1 -> writes(this.atomix.map("written", strings));
@@ -99,11 +100,11 @@ final class AnnotationSystem extends MethodSystem {
 	}
 
 	// Auto-configuration gives a context only one kind of cache.
-	private LocalCache startLocalCache() {
-		ApplicationContext context = new SpringApplicationBuilder(LocalCache.class)
+	static <T> T withLocalCaches(Class<T> bean, AtomixReplica atomix) {
+		ApplicationContext context = new SpringApplicationBuilder(LocalCaches.class, bean).web(WebApplicationType.NONE)
 			.properties("atomix.cache.local.enabled=true", "spring.cache.type=caffeine",
 					"spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=1d")
-			.initializers((created) -> created.getBeanFactory().registerSingleton("atomix", this.atomix))
+			.initializers((created) -> created.getBeanFactory().registerSingleton("atomix", atomix))
 			.registerShutdownHook(false)
 			.run();
 		try {
@@ -113,7 +114,7 @@ final class AnnotationSystem extends MethodSystem {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		return context.getBean(LocalCache.class);
+		return context.getBean(bean);
 	}
 
 	/**
@@ -164,10 +165,14 @@ final class AnnotationSystem extends MethodSystem {
 
 	}
 
+	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
+	static class LocalCaches {
+
+	}
+
 	/**
 	 * What a user of local caches writes.
 	 */
-	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
 	@EnableCaching
 	static class LocalCache {
 

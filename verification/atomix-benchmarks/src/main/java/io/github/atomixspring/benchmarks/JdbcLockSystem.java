@@ -48,11 +48,15 @@ final class JdbcLockSystem extends MethodSystem {
 
 	static void createTables(String url) {
 		DataSource database = new DriverManagerDataSource(url);
+		createTable(database);
+		// Our locks do not wait for a disk either.
+		new JdbcTemplate(database).execute("alter database postgres set synchronous_commit = off");
+	}
+
+	static void createTable(DataSource database) {
 		new ResourceDatabasePopulator(
 				new ClassPathResource("org/springframework/integration/jdbc/schema-postgresql.sql"))
 			.execute(database);
-		// Our locks do not wait for a disk either.
-		new JdbcTemplate(database).execute("alter database postgres set synchronous_commit = off");
 	}
 
 	@Override

@@ -43,11 +43,15 @@ final class RedissonMethodSystem extends MethodSystem {
 
 	RedissonMethodSystem(String self) {
 		super(self);
-		Config config = new Config().setCodec(StringCodec.INSTANCE);
-		// Only if Redisson knows of the replica does it wait until that has a lock.
-		String[] urls = Server.urlFromEnvironment().split(",");
+		this.redisson = Redisson.create(withReplica(Server.urlFromEnvironment()).setCodec(StringCodec.INSTANCE));
+	}
+
+	// Only if Redisson knows of the replica does it wait until that has a lock.
+	static Config withReplica(String primaryAndReplica) {
+		String[] urls = primaryAndReplica.split(",");
+		Config config = new Config();
 		config.useMasterSlaveServers().setMasterAddress(urls[0]).addSlaveAddress(urls[1]).setReadMode(ReadMode.MASTER);
-		this.redisson = Redisson.create(config);
+		return config;
 	}
 
 	@Override

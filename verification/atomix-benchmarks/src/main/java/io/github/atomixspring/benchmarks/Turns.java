@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ final class Turns implements AutoCloseable {
 
 	Sample run(Cluster cluster, Place place, Step step, Duration duration) throws IOException {
 		if (this.previous != null) {
-			awaitQuiet(this.previous);
+			awaitQuiet(this.previous::processorTime);
 		}
 		this.previous = cluster;
 		for (Cluster other : this.clusters) {
@@ -67,7 +68,7 @@ final class Turns implements AutoCloseable {
 		}
 		if (this.suspended.remove(cluster)) {
 			cluster.signal("CONT");
-			awaitQuiet(cluster);
+			awaitQuiet(cluster::processorTime);
 		}
 		Duration before = processorTimeOfOthers(cluster);
 		long begun = System.nanoTime();
@@ -81,11 +82,11 @@ final class Turns implements AutoCloseable {
 	 * Lets a system finish the compilations and snapshots that its turn has caused, or
 	 * the timers that it has missed.
 	 */
-	private static void awaitQuiet(Cluster cluster) {
+	static void awaitQuiet(Supplier<Duration> processorTime) {
 		for (int window = 0; window < MAX_WINDOWS; window++) {
-			Duration before = cluster.processorTime();
+			Duration before = processorTime.get();
 			Polling.sleep(WINDOW);
-			if (cluster.processorTime().minus(before).compareTo(QUIET) <= 0) {
+			if (processorTime.get().minus(before).compareTo(QUIET) <= 0) {
 				return;
 			}
 		}

@@ -63,19 +63,28 @@ final class Worker implements AutoCloseable {
 	 */
 	static Worker start(SystemSpec system, String self, Topology topology, Path directory, List<String> jvmOptions,
 			Map<String, String> environment) throws IOException {
+		List<String> arguments = new ArrayList<>(system.type().jvmOptions());
+		arguments.addAll(jvmOptions);
+		arguments.addAll(system.jvmOptions());
+		arguments.addAll(List.of(WorkerProcess.class.getName(), system.type().name(), self, topology.format(),
+				directory.resolve(self).toString()));
+		return start(system.name() + " " + self, arguments, directory.resolve(self + ".log"), environment);
+	}
+
+	/**
+	 * Starts a JVM whose main method calls {@link WorkerProcess#serve}.
+	 */
+	static Worker start(String name, List<String> arguments, Path log, Map<String, String> environment)
+			throws IOException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// The time of a compiler thread that has ended could not be told from the rest.
 		command.add("-XX:-UseDynamicNumberOfCompilerThreads");
-		command.addAll(system.type().jvmOptions());
-		command.addAll(jvmOptions);
-		command.addAll(system.jvmOptions());
-		command.addAll(List.of(WorkerProcess.class.getName(), system.type().name(), self, topology.format(),
-				directory.resolve(self).toString()));
+		command.addAll(arguments);
 		ProcessBuilder builder = new ProcessBuilder(command)
-			.redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(self + ".log").toFile()));
+			.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
 		builder.environment().putAll(environment);
-		return new Worker(system.name() + " " + self, builder.start());
+		return new Worker(name, builder.start());
 	}
 
 	void awaitReady() throws IOException {
@@ -193,7 +202,7 @@ final class Worker implements AutoCloseable {
 		return processorTime().minus(ProcessorTimes.ofCompiler(this.process.pid()));
 	}
 
-	private String ask(String line, Duration timeout) throws IOException {
+	String ask(String line, Duration timeout) throws IOException {
 		send(line);
 		return answer(timeout);
 	}

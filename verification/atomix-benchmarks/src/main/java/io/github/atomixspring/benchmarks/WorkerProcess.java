@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,7 @@ public final class WorkerProcess {
 	 * directory
 	 */
 	public static void main(String[] args) {
-		// The threads of the node would keep the process; what it wrote is thrown away.
-		try {
+		serve(() -> {
 			SystemType type = SystemType.valueOf(args[0]);
 			String self = args[1];
 			Topology topology = Topology.parse(args[2]);
@@ -79,20 +79,28 @@ public final class WorkerProcess {
 				case CROWD -> new Crowd(() -> type.crowdClient(topology), STAGGER, Duration.ofMinutes(1));
 				default -> type.member(topology, self, Path.of(args[3]));
 			};
-			new WorkerProcess(node, self).serve(System.out);
+			return new WorkerProcess(node, self)::answer;
+		});
+	}
+
+	/**
+	 * Answers the lines of the standard input, and then ends the process.
+	 * @param start starts what answers
+	 */
+	static void serve(Callable<Answers> start) {
+		// The threads of the node would keep the process; what it wrote is thrown away.
+		try {
+			Answers answers = start.call();
+			BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+			say(System.out, "ready");
+			for (String line = in.readLine(); line != null; line = in.readLine()) {
+				say(System.out, answers.to(line.split(" ")));
+			}
 			System.exit(0);
 		}
 		catch (Exception | LinkageError ex) {
 			LoggerFactory.getLogger(WorkerProcess.class).error("The worker has failed", ex);
 			System.exit(1);
-		}
-	}
-
-	private void serve(PrintStream out) throws Exception {
-		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		say(out, "ready");
-		for (String line = in.readLine(); line != null; line = in.readLine()) {
-			say(out, answer(line.split(" ")));
 		}
 	}
 
@@ -152,6 +160,15 @@ public final class WorkerProcess {
 	private static void say(PrintStream out, String text) {
 		out.println(MARK + text);
 		out.flush();
+	}
+
+	/**
+	 * What a process says to the lines of its parent.
+	 */
+	interface Answers {
+
+		String to(String[] words) throws Exception;
+
 	}
 
 }
