@@ -44,16 +44,16 @@ record Backend(int pid, long begun, long changed, boolean silent, List<Integer> 
 	private static final String CHANGED = "CAST(EXTRACT(EPOCH FROM STATE_CHANGE) * 1000000 AS BIGINT)";
 
 	/**
-	 * Returns the sessions that have marks, and one other.
+	 * Returns the sessions that have marks.
 	 */
-	static List<Backend> findMarked(Connection connection, int other) throws SQLException {
+	static List<Backend> findMarked(Connection connection) throws SQLException {
 		String sql = "SELECT PID, " + BEGUN + ", " + CHANGED + ", WAIT_EVENT_TYPE = 'Client' AND STATE_CHANGE <"
 				+ " CLOCK_TIMESTAMP() - INTERVAL '" + SILENCE_SECONDS + " seconds', PG_BLOCKING_PIDS(PID),"
-				+ " COALESCE(MARKS, '{}') FROM PG_STAT_ACTIVITY LEFT JOIN (SELECT PID, ARRAY_AGG((CAST(CLASSID AS BIGINT)"
+				+ " MARKS FROM PG_STAT_ACTIVITY JOIN (SELECT PID, ARRAY_AGG((CAST(CLASSID AS BIGINT)"
 				+ " << 32) | CAST(OBJID AS BIGINT)) AS MARKS FROM PG_LOCKS WHERE LOCKTYPE = 'advisory' AND OBJSUBID = 1"
-				+ " AND MODE = 'ShareLock' GROUP BY PID) L USING (PID) WHERE MARKS IS NOT NULL OR PID = ?";
+				+ " AND MODE = 'ShareLock' GROUP BY PID) L USING (PID)";
 		return new StatementRunner(connection, SqlDialect.POSTGRESQL).execute(sql,
-				FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, List.of(other), Backend::of);
+				FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, List.of(), Backend::of);
 	}
 
 	private static Backend of(ResultSet row) throws SQLException {

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.fencing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
@@ -35,10 +36,9 @@ import io.github.atomixspring.internal.support.Sha256;
  */
 record Claim(String subject, boolean wholeRow, long token, BooleanSupplier held) {
 
-	long[] marks() {
+	List<Long> marks() {
 		ByteBuffer hash = hash();
-		return new long[] { mark(hash.getInt(), (int) (this.token >>> Integer.SIZE)),
-				mark(hash.getInt(), (int) this.token) };
+		return List.of(mark(hash.getInt(), (int) (this.token >>> Integer.SIZE)), mark(hash.getInt(), (int) this.token));
 	}
 
 	/**

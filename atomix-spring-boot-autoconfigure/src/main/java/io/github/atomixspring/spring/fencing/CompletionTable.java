@@ -113,8 +113,9 @@ final class CompletionTable {
 		}
 		Claim claim = new Claim(row, false, work.grant().token(), work.grant().held());
 		TransactionMarks marks = new TransactionMarks(this.database);
-		marks.show(connection, claim);
-		return marks.watch(connection, claim, timeout);
+		marks.show(claim);
+		marks.send(connection);
+		return marks.watch(List.of(claim), timeout);
 	}
 
 	private Completion update(String table, String row) {

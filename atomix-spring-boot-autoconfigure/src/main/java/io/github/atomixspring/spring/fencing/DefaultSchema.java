@@ -51,7 +51,11 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 	}
 
 	String qualifiedTable() {
-		return this.dialect.quote(this.name) + "." + this.table;
+		return quotedName() + "." + this.table;
+	}
+
+	String quotedName() {
+		return this.dialect.quote(this.name);
 	}
 
 	/**

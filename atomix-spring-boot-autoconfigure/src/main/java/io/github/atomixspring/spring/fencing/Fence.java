@@ -98,9 +98,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		Hold hold = CallerHolds.innermost();
 		Assert.state(hold != null, "No fence is bound to this thread");
 		if (Libraries.TRANSACTIONS) {
-			Fence fence = of(hold);
-			CheckedTransactions.join(fence);
-			FencedTransaction.join(fence);
+			OpenTransactions.join(List.of(of(hold)));
 		}
 	}
 

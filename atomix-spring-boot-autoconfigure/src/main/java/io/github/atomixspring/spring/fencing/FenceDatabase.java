@@ -311,6 +311,10 @@ public final class FenceDatabase {
 		}
 	}
 
+	@Nullable DefaultSchema defaultSchema() {
+		return this.defaultSchema;
+	}
+
 	public String nameFor(Connection connection) throws SQLException {
 		DefaultSchema schema = this.defaultSchema;
 		return (schema != null && schema.isNeededBy(connection)) ? schema.qualifiedTable() : this.table;

@@ -41,6 +41,13 @@ enum FenceDialect {
 	/** H2. */
 	H2(SqlDialect.H2);
 
+	/**
+	 * Ends an insert on PostgreSQL. It only locks a row that has the same token, since a
+	 * new version of it would fail concurrent snapshots.
+	 */
+	static final String KEEP_GREATER = "ON CONFLICT (NAME) DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN),"
+			+ " WRITTEN_AT = EXCLUDED.WRITTEN_AT WHERE F.TOKEN <> EXCLUDED.TOKEN";
+
 	private final SqlDialect sql;
 
 	FenceDialect(SqlDialect sql) {
@@ -83,13 +90,10 @@ enum FenceDialect {
 		return isMySql() ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
 	}
 
-	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
-	// that has this token, since a new version of it would fail concurrent snapshots.
+	// Takes a name and a token, and keeps the greater token.
 	String raise(String name) {
 		String sql = switch (this) {
-			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
-					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"
-					+ " WHERE F.TOKEN <> EXCLUDED.TOKEN RETURNING TOKEN";
+			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) " + KEEP_GREATER;
 			case MYSQL, MARIADB -> "INSERT INTO %1$s (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s)"
 					+ " ON DUPLICATE KEY UPDATE TOKEN = GREATEST(TOKEN, VALUES(TOKEN)), WRITTEN_AT = %2$s";
 			case H2 -> "UPDATE %1$s SET TOKEN = GREATEST(TOKEN, ?2), WRITTEN_AT = %2$s WHERE NAME = ?1";

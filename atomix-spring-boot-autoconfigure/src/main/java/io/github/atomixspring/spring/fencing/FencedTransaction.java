@@ -17,8 +17,11 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -85,7 +88,7 @@ final class FencedTransaction {
 		return (open != null && open.database.status() == status) ? open : null;
 	}
 
-	static void join(Fence fence) {
+	static void join(List<Fence> fences) {
 		// The outermost first, so that the others can borrow its row.
 		Deque<FencedTransaction> active = new ArrayDeque<>();
 		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
@@ -95,9 +98,9 @@ final class FencedTransaction {
 		}
 		for (FencedTransaction open : active) {
 			boolean current = open.database.checksJoined();
-			open.enter(fence, current);
+			open.enter(fences, current);
 			if (!current && !open.rows.isEmpty()) {
-				open.keepLockOf(fence);
+				fences.forEach(open::keepLockOf);
 			}
 		}
 	}
@@ -128,7 +131,12 @@ final class FencedTransaction {
 	private void connect() {
 		if (!this.connected) {
 			this.connected = true;
-			this.deferred.forEach(this::enter);
+			for (boolean checked : List.of(true, false)) {
+				enter(this.deferred.keySet()
+					.stream()
+					.filter((fence) -> this.deferred.get(fence).equals(checked))
+					.toList(), checked);
+			}
 		}
 	}
 
@@ -136,7 +144,7 @@ final class FencedTransaction {
 		if (this.failure != null) {
 			throw this.failure;
 		}
-		this.enclosing.forEach((fence) -> enter(fence, true));
+		enter(this.enclosing, true);
 	}
 
 	boolean hasRows() {
@@ -144,26 +152,22 @@ final class FencedTransaction {
 	}
 
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
-	private void enter(Fence fence, boolean checked) {
-		if (fence.isReleased()) {
-			return;
-		}
+	private void enter(List<Fence> fences, boolean checked) {
 		try {
-			if (!this.connected) {
-				this.deferred.merge(fence, checked, Boolean::logicalOr);
-			}
-			else if (hasTable()) {
-				this.database.announce(fence, checked);
-				if (this.database.canWaitForCommit(fence)) {
-					this.late.add(fence);
+			for (List<Fence> batch : batches(fences)) {
+				if (!this.connected) {
+					batch.forEach((fence) -> this.deferred.merge(fence, checked, Boolean::logicalOr));
 				}
-				else {
-					borrowOrTake(fence);
+				else if (hasTable()) {
+					batch.forEach(this.database::announce);
+					List<Fence> now = new ArrayList<>(batch.size());
+					batch.forEach((fence) -> ((this.database.canWaitForCommit(fence)) ? this.late : now).add(fence));
+					borrowOrTake(now, checked);
 				}
+				// Only with the rows locked: whoever comes after this look waits for the
+				// end of the transaction, even if a row had been deleted.
+				batch.forEach(Fence::ensureHeld);
 			}
-			// Only with the row locked: whoever comes after this look waits for the end
-			// of the transaction, even if the row had been deleted.
-			fence.ensureHeld();
 		}
 		catch (RuntimeException ex) {
 			// The owner of the transaction may catch it.
@@ -172,9 +176,39 @@ final class FencedTransaction {
 		}
 	}
 
-	private void borrowOrTake(Fence fence) {
-		if (!borrow(fence)) {
-			take(fence);
+	/**
+	 * Divides fences into those whose rows one statement can take. Each kind has its own
+	 * limit on the wait, and a statement can write a row only once.
+	 */
+	private static List<List<Fence>> batches(List<Fence> fences) {
+		List<List<Fence>> batches = new ArrayList<>(1);
+		List<Fence> batch = new ArrayList<>();
+		Map<String, Long> tokens = new HashMap<>();
+		for (Fence fence : fences) {
+			if (fence.isReleased()) {
+				continue;
+			}
+			if (batch.isEmpty() || !batch.get(0).kind().equals(fence.kind())
+					|| tokens.getOrDefault(fence.name(), fence.token()) != fence.token()) {
+				batch = new ArrayList<>();
+				batches.add(batch);
+				tokens.clear();
+			}
+			batch.add(fence);
+			tokens.put(fence.name(), fence.token());
+		}
+		return batches;
+	}
+
+	private void borrowOrTake(List<Fence> fences, boolean checked) {
+		List<Fence> lent = new ArrayList<>(0);
+		List<Fence> own = new ArrayList<>(fences.size());
+		fences.forEach((fence) -> ((borrow(fence)) ? lent : own).add(fence));
+		if (checked && !lent.isEmpty()) {
+			this.database.show(lent);
+		}
+		if (!own.isEmpty()) {
+			take(own, checked);
 		}
 	}
 
@@ -220,7 +254,7 @@ final class FencedTransaction {
 
 	private boolean stillLocks(Fence fence) {
 		try {
-			take(fence);
+			take(List.of(fence), false);
 			return true;
 		}
 		catch (StaleTokenException ex) {
@@ -233,11 +267,14 @@ final class FencedTransaction {
 		}
 	}
 
-	private void take(Fence fence) {
-		long greatest = this.database.take(fence);
-		this.rows.add(row(fence));
-		if (greatest > fence.token()) {
-			throw fence.stale(this.database.explain(fence, greatest));
+	private void take(List<Fence> fences, boolean checked) {
+		Iterator<Long> tokens = this.database.take(fences, checked).iterator();
+		fences.forEach((fence) -> this.rows.add(row(fence)));
+		for (Fence fence : fences) {
+			long greatest = tokens.next();
+			if (greatest > fence.token()) {
+				throw fence.stale(this.database.explain(fence, greatest));
+			}
 		}
 	}
 
@@ -257,7 +294,7 @@ final class FencedTransaction {
 			// whoever has a late row must not wait for one of the application.
 			this.database.flush();
 		}
-		this.late.forEach(this::borrowOrTake);
+		this.late.forEach((fence) -> borrowOrTake(List.of(fence), false));
 		this.borrowed.forEach((fence, lender) -> {
 			if (!lender.stillLocks(fence)) {
 				throw fence.stale("the suspended transaction that blocked later holders has failed");
@@ -314,16 +351,24 @@ final class FencedTransaction {
 		boolean isSuspended();
 
 		/**
-		 * Locks the row of a fence until the transaction ends, and raises its token.
-		 * @return the token of the row
+		 * Prepares the taking or the borrowing of a row.
 		 */
-		long take(Fence fence);
+		void announce(Fence fence);
 
 		/**
-		 * Prepares the taking or the borrowing of a row.
-		 * @param checked whether the transaction cannot commit without the fence
+		 * Locks the rows of fences until the transaction ends, and raises their tokens.
+		 * @param fences have the same kind, and the same token if they have the same name
+		 * @param checked whether the transaction cannot commit without the fences, so
+		 * that it may also be {@linkplain #show shown}
+		 * @return the tokens of the rows, in the same order
 		 */
-		void announce(Fence fence, boolean checked);
+		List<Long> take(List<Fence> fences, boolean checked);
+
+		/**
+		 * Lets the next holders end the transaction, which cannot commit without the
+		 * fences.
+		 */
+		void show(List<Fence> fences);
 
 		/**
 		 * Returns whether the transaction checks at its commit a fence that joins now.

@@ -59,18 +59,20 @@ final class FrozenHolderWatch implements Registration {
 
 	private final @Nullable DataSource pool;
 
-	private final int waiter;
+	/** The mark of the transaction that waits. */
+	private final long waiter;
 
-	private final Claim claim;
+	/** It waits for the row of one of these. */
+	private final List<Claim> claims;
 
 	private final Registration timer;
 
-	FrozenHolderWatch(DataSource dataSource, int waiter, Claim claim, int timeout) {
+	FrozenHolderWatch(DataSource dataSource, long waiter, List<Claim> claims, int timeout) {
 		this.dataSource = dataSource;
 		// Only the waiting thread knows its tenant.
 		this.pool = new PoolCopies(dataSource, HikariPools::copyForFencing, null).pool();
 		this.waiter = waiter;
-		this.claim = claim;
+		this.claims = claims;
 		long delay = Math.min(Duration.ofSeconds(Backend.SILENCE_SECONDS).toNanos(),
 				Duration.ofSeconds(timeout).toNanos() / LOOKS_PER_TIMEOUT);
 		this.timer = Schedulers.fallback().schedule(delay, () -> OtherThread.run(this::watch));
@@ -89,7 +91,7 @@ final class FrozenHolderWatch implements Registration {
 			while (!Waits.atMost(INTERVAL, this.closed));
 		}
 		catch (SQLException | RuntimeException ex) {
-			logger.warn("A transaction goes on waiting for the row '" + this.claim.subject() + "' of the fence table, "
+			logger.warn("A transaction goes on waiting for " + describeRows() + ", "
 					+ "because a former holder that may block it cannot be ended: " + SqlFailures.describe(ex)
 					+ ". Let all instances log in as the same database user, or grant that user pg_signal_backend "
 					+ "and pg_read_all_stats");
@@ -97,9 +99,9 @@ final class FrozenHolderWatch implements Registration {
 	}
 
 	private void look(Connection connection) throws SQLException {
-		List<Backend> all = Backend.findMarked(connection, this.waiter);
+		List<Backend> all = Backend.findMarked(connection);
 		// Both are asked afterward, so that they have held for what was seen.
-		if (this.closed.isDone() || !this.claim.held().getAsBoolean()) {
+		if (this.closed.isDone() || !this.claims.stream().allMatch((claim) -> claim.held().getAsBoolean())) {
 			return;
 		}
 		for (Backend blocker : blockers(all)) {
@@ -115,7 +117,7 @@ final class FrozenHolderWatch implements Registration {
 
 	// The waiter may be queued behind another one.
 	private List<Backend> blockers(List<Backend> all) {
-		List<Backend> chain = new ArrayList<>(all.stream().filter((backend) -> backend.pid() == this.waiter).toList());
+		List<Backend> chain = new ArrayList<>(all.stream().filter(this::isWaiter).toList());
 		for (int i = 0; i < chain.size(); i++) {
 			List<Integer> next = chain.get(i).blockers();
 			all.stream()
@@ -125,24 +127,29 @@ final class FrozenHolderWatch implements Registration {
 		return chain.stream().skip(1).toList();
 	}
 
+	private boolean isWaiter(Backend backend) {
+		return backend.marks().contains(this.waiter);
+	}
+
 	/**
 	 * Returns all sessions of a blocker's hold if that is a former one, or else none.
 	 */
 	private List<Backend> ofFormerHolder(Backend blocker, List<Backend> all) {
-		OptionalLong token = this.claim.tokenIn(blocker.marks());
-		if (token.isPresent()) {
-			return all.stream()
-				.filter((backend) -> token.getAsLong() < this.claim.token()
-						&& this.claim.tokenIn(backend.marks()).equals(token))
-				.toList();
+		List<Claim> shared = this.claims.stream()
+			.filter((claim) -> claim.tokenIn(blocker.marks()).isPresent())
+			.toList();
+		for (Claim claim : shared) {
+			OptionalLong token = claim.tokenIn(blocker.marks());
+			if (token.getAsLong() < claim.token()) {
+				return all.stream().filter((backend) -> claim.tokenIn(backend.marks()).equals(token)).toList();
+			}
 		}
-		// It has too many claims to show them. It has the row of a hold that is certainly
-		// here, so it has lost that hold if it belongs to another process.
+		// It may have too many claims to show them. It has the row of a hold that is
+		// certainly here, so it has lost that hold if it belongs to another process.
 		OptionalLong process = blocker.valueOf(TransactionMarks.PROCESS_KEY);
-		if (!this.claim.wholeRow() || process.isEmpty() || (int) process.getAsLong() == TransactionMarks.PROCESS
-				|| all.stream()
-					.noneMatch(
-							(backend) -> backend.pid() == this.waiter && backend.blockers().contains(blocker.pid()))) {
+		if (!shared.isEmpty() || !this.claims.stream().allMatch(Claim::wholeRow) || process.isEmpty()
+				|| (int) process.getAsLong() == TransactionMarks.PROCESS || all.stream()
+					.noneMatch((backend) -> isWaiter(backend) && backend.blockers().contains(blocker.pid()))) {
 			return List.of();
 		}
 		return all.stream()
@@ -164,10 +171,15 @@ final class FrozenHolderWatch implements Registration {
 			if (!backend.terminate(connection)) {
 				return;
 			}
-			logger.warn("Ended the database session " + backend.pid() + ", whose transaction has blocked the row '"
-					+ this.claim.subject() + "' of the fence table. It belongs to a former holder, which has been "
-					+ "silent for at least " + Backend.SILENCE_SECONDS + " s and could not have committed");
+			logger.warn("Ended the database session " + backend.pid() + ", whose transaction has blocked "
+					+ describeRows() + ". It belongs to a former holder, which has been " + "silent for at least "
+					+ Backend.SILENCE_SECONDS + " s and could not have committed");
 		}
+	}
+
+	private String describeRows() {
+		String others = (this.claims.size() > 1) ? " or one of " + (this.claims.size() - 1) + " others" : "";
+		return "the row '" + this.claims.get(0).subject() + "'" + others + " of the fence table";
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.Hold;
@@ -178,25 +179,37 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
-		public long take(Fence fence) {
-			long greatest = this.table.take(holder().getConnection(), this.marks, timeout(), fence);
-			if (this.foreignTokens != null && greatest <= fence.token()) {
-				this.foreignTokens.accepted(this.table, fence);
+		public List<Long> take(List<Fence> fences, boolean checked) {
+			List<FenceRows.Row> rows = fences.stream().map(this.table.rows()::rowOf).toList();
+			if (checked) {
+				rows.forEach((row) -> this.marks.show(row.claim()));
+			}
+			Map<String, Long> tokens = this.table.rows().take(holder().getConnection(), this.marks, timeout(), rows);
+			List<Long> greatest = new ArrayList<>(rows.size());
+			for (FenceRows.Row row : rows) {
+				long token = Math.max(row.fence().token(), tokens.getOrDefault(row.key(), Long.MIN_VALUE));
+				if (this.foreignTokens != null && token == row.fence().token()) {
+					this.foreignTokens.accepted(this.table, row.fence());
+				}
+				greatest.add(token);
 			}
 			return greatest;
 		}
 
 		@Override
-		public void announce(Fence fence, boolean checked) {
+		public void show(List<Fence> fences) {
+			fences.forEach((fence) -> this.marks.show(this.table.rows().rowOf(fence).claim()));
+			this.table.rows().show(holder().getConnection(), this.marks, timeout(), fences.get(0));
+		}
+
+		@Override
+		public void announce(Fence fence) {
 			if (fence.isElection()) {
 				if (this.table.terms().isNew(fence) && hasPostgresSnapshot()) {
 					// It would fail on a row that has changed since its snapshot.
 					this.table.terms().skip(fence);
 				}
 				this.table.terms().store(fence);
-			}
-			if (checked) {
-				this.table.show(holder().getConnection(), this.marks, timeout(), fence);
 			}
 		}
 
@@ -220,7 +233,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public boolean canWaitForCommit(Fence fence) {
 			return fence.isElection() && this.table.dialect() == FenceDialect.H2
-					&& this.table.read(holder().getConnection(), fence) == fence.token();
+					&& this.table.rows().read(holder().getConnection(), fence) == fence.token();
 		}
 
 		private int timeout() {

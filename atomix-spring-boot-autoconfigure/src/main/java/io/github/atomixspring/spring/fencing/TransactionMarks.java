@@ -18,12 +18,14 @@ package io.github.atomixspring.spring.fencing;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 
@@ -51,47 +53,67 @@ final class TransactionMarks {
 
 	private final Set<List<Object>> shown = new HashSet<>();
 
-	private long backend;
+	/** The marks that the next statement is to set. */
+	private final List<Long> unsent = new ArrayList<>();
+
+	/** Tells the session of this transaction from the others. */
+	private final long own = Schedulers.fallback().random().nextLong();
 
 	TransactionMarks(FenceDatabase database) {
 		this.database = database;
 	}
 
 	/**
-	 * Shows a claim, before its row is taken. The transaction must be one that cannot
-	 * commit once it has lost that hold.
+	 * Shows a claim once the marks are sent, which must happen before its row is taken.
+	 * The transaction must be one that cannot commit once it has lost that hold.
 	 */
-	void show(Connection connection, Claim claim) throws SQLException {
+	void show(Claim claim) {
 		if (isPostgres() && this.shown.size() <= MAX_CLAIMS
 				&& this.shown.add(List.of(claim.subject(), claim.token()))) {
-			lock(connection,
-					(this.shown.size() <= MAX_CLAIMS) ? claim.marks() : new long[] { Claim.mark(PROCESS_KEY, PROCESS),
-							Claim.mark(THREAD_KEY, System.identityHashCode(Thread.currentThread())) });
+			this.unsent
+				.addAll((this.shown.size() <= MAX_CLAIMS) ? claim.marks() : List.of(Claim.mark(PROCESS_KEY, PROCESS),
+						Claim.mark(THREAD_KEY, System.identityHashCode(Thread.currentThread()))));
 		}
-	}
-
-	private void lock(Connection connection, long... marks) throws SQLException {
-		String locks = LongStream.of(marks)
-			.mapToObj((mark) -> ", PG_TRY_ADVISORY_XACT_LOCK_SHARED(?)")
-			.collect(Collectors.joining());
-		this.backend = this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
-				"SELECT PG_BACKEND_PID()" + locks, LongStream.of(marks).boxed().toArray());
 	}
 
 	/**
-	 * Looks out for a frozen holder while the transaction takes the row of a claim.
+	 * Returns the marks that the caller is to {@linkplain #lock set} before it waits for
+	 * a row.
+	 */
+	List<Long> forWait() {
+		List<Long> marks = new ArrayList<>(this.unsent);
+		this.unsent.clear();
+		// Each time, because a rollback to a savepoint may have removed it.
+		marks.add(this.own);
+		return marks;
+	}
+
+	/**
+	 * Returns the columns of a query that set marks, which are its parameters.
+	 */
+	static String lock(List<Long> marks) {
+		return String.join(", ", Collections.nCopies(marks.size(), "PG_TRY_ADVISORY_XACT_LOCK_SHARED(?)"));
+	}
+
+	/**
+	 * Sends the marks in a statement of their own, if there are new ones.
+	 */
+	void send(Connection connection) throws SQLException {
+		if (!this.unsent.isEmpty()) {
+			List<Long> marks = forWait();
+			new StatementRunner(connection, SqlDialect.POSTGRESQL).execute("SELECT " + lock(marks),
+					FenceDatabase.MAX_WAIT_SECONDS, marks, null);
+		}
+	}
+
+	/**
+	 * Looks out for a frozen holder while the transaction takes the rows of claims.
 	 * @param timeout the seconds that it waits at most
 	 * @return what is closed when the wait has ended
 	 */
-	Registration watch(Connection connection, Claim claim, int timeout) throws SQLException {
-		if (!isPostgres()) {
-			return () -> {
-			};
-		}
-		if (this.backend == 0) {
-			lock(connection);
-		}
-		return new FrozenHolderWatch(this.database.dataSource(), (int) this.backend, claim, timeout);
+	Registration watch(List<Claim> claims, int timeout) {
+		return (isPostgres()) ? new FrozenHolderWatch(this.database.dataSource(), this.own, claims, timeout) : () -> {
+		};
 	}
 
 	private boolean isPostgres() {

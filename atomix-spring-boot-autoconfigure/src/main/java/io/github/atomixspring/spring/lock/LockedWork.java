@@ -18,13 +18,13 @@ package io.github.atomixspring.spring.lock;
 
 import java.util.List;
 
-import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
+import io.github.atomixspring.spring.fencing.OpenTransactions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,9 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, @Nu
 		// The fence comes before the refresh, because it waits for a former holder that
 		// is still committing.
 		if (joins && this.fenced) {
-			locks.forEach(LockedWork::fenceTransactions);
+			OpenTransactions.join(locks.stream()
+				.map((lock) -> new Fence(lock.kind(), lock.name(), lock.token(), lock.held()))
+				.toList());
 		}
 		Registration work = this.entities.refresh(grant, this.arguments, this.separate);
 		// Only now, since the next call would reenter a kept lock, and skip these steps.
@@ -61,13 +63,6 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, @Nu
 			transaction.keep(locks);
 		}
 		return work;
-	}
-
-	private static void fenceTransactions(Hold lock) {
-		try (Registration bound = CallerHolds
-			.bind(Hold.bound(lock.kind(), lock.name(), lock.token(), lock.held(), null))) {
-			Fence.joinTransactions();
-		}
 	}
 
 }
