@@ -148,7 +148,7 @@ public final class FenceDatabase {
 	 * Returns the dialect, and {@linkplain #prepare() prepares} the table if it is
 	 * unknown.
 	 */
-	public FenceDialect dialect() {
+	FenceDialect dialect() {
 		FenceDialect known = this.dialect;
 		return (known != null) ? known : this.preparation.obtain();
 	}

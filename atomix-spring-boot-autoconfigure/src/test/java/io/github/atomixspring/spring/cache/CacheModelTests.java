@@ -284,6 +284,11 @@ class CacheModelTests {
 					this.changed.add(affected);
 				}
 			}
+			if (operation.equals("@CachePut")) {
+				// The answer to a write tells the instance which changes came before the
+				// call. Its clock alone would leave the last milliseconds in doubt.
+				this.instance.cache().evict("salt");
+			}
 			run(operation + " " + key, () -> {
 				switch (operation) {
 					case "put" -> this.instance.cache().put(key, promise(key));

@@ -129,7 +129,7 @@ class NoDefaultTenantTests {
 	void fenceTableKeepsTheFailureOfItsDataSource() {
 		RuntimeException failure = new NoSuchElementException("No credentials");
 		assertThatRuntimeException()
-			.isThrownBy(new FenceDatabase(failing(failure), "ATOMIX_FENCE", "shop", () -> false)::dialect)
+			.isThrownBy(new FenceDatabase(failing(failure), "ATOMIX_FENCE", "shop", () -> false)::prepare)
 			.isSameAs(failure);
 	}
 

@@ -58,7 +58,7 @@ class BuildTimeSwitchesTests {
 	void eachSwitchOfAConditionIsKnownWithItsDefault() throws IOException {
 		Map<String, Boolean> defaults = new HashMap<>();
 		for (Resource file : new PathMatchingResourcePatternResolver()
-			.getResources("classpath*:io/github/atomixspring/boot/autoconfigure/**/*Configuration*.class")) {
+			.getResources("classpath*:io/github/atomixspring/**/*Configuration*.class")) {
 			AnnotationMetadata type = new SimpleMetadataReaderFactory().getMetadataReader(file).getAnnotationMetadata();
 			Stream.concat(Stream.of(type), type.getDeclaredMethods().stream())
 				.flatMap((element) -> element.getAnnotations().stream(ConditionalOnSwitch.class))
