@@ -35,6 +35,7 @@ import io.github.atomixspring.benchmarks.Workload.Operation;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.integration.jdbc.lock.DefaultLockRepository;
 import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
 import org.springframework.integration.jdbc.lock.LockRepository;
@@ -61,7 +62,11 @@ final class JdbcShop extends Shop {
 	private final Scheduler scheduler;
 
 	JdbcShop(SpringApplicationBuilder application) {
-		this.context = application.sources(DefaultLockRepository.class).properties("spring.cache.type=caffeine").run();
+		this.context = application
+			.initializers((GenericApplicationContext created) -> created.registerBean(DefaultLockRepository.class,
+					() -> new DefaultLockRepository(created.getBean(DataSource.class))))
+			.properties("spring.cache.type=caffeine")
+			.run();
 		this.accounts = this.context.getBean(Accounts.class);
 		this.orders = Tasks.oneTime("orders", Article.class).execute((order, run) -> {
 			this.accounts.credit(order.getData().id());
