@@ -87,8 +87,8 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 	static boolean isWritable(Connection connection, FenceDialect dialect, String table) throws SQLException {
 		int dot = table.lastIndexOf('.');
 		return switch (dialect) {
-			case POSTGRESQL -> query(connection, "SELECT 1 WHERE HAS_TABLE_PRIVILEGE(TO_REGCLASS('" + table
-					+ "'), 'INSERT') AND CURRENT_SETTING('transaction_read_only') = 'off'") != null;
+			case POSTGRESQL -> query(connection, "SELECT CASE WHEN HAS_TABLE_PRIVILEGE(TO_REGCLASS('" + table
+					+ "'), 'INSERT') AND CURRENT_SETTING('transaction_read_only') = 'off' THEN 1 END") != null;
 			case MARIADB -> isListed(connection, (dot < 0) ? "DATABASE()" : "'" + table.substring(0, dot) + "'",
 					table.substring(dot + 1)) && !isReadRefused(connection, table);
 			case MYSQL, H2 -> !isReadRefused(connection, table);

@@ -55,12 +55,13 @@ final class PostgresRows {
 	 * read anyway, because their transactions rarely write their row.
 	 */
 	private static final String TAKE = "WITH WANTED AS (SELECT U.NAME, U.TOKEN, (SELECT S.TOKEN FROM %1$s S"
-			+ " WHERE S.NAME = U.NAME AND S.TOKEN >= U.TOKEN"
-			+ " AND (? OR CURRENT_SETTING('transaction_isolation') <> 'serializable') FOR SHARE) AS SHARED"
+			+ " WHERE S.NAME = U.NAME AND S.TOKEN >= U.TOKEN" + " AND (?%4$s) FOR SHARE) AS SHARED"
 			+ " FROM UNNEST((SELECT CAST(? AS TEXT[])), (SELECT CAST(? AS BIGINT[]))) AS U (NAME, TOKEN)),"
 			+ " RAISED AS (INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT)"
 			+ " SELECT NAME, TOKEN, %2$s FROM WANTED WHERE SHARED IS NULL %3$s RETURNING NAME, TOKEN)"
 			+ " SELECT NAME, TOKEN FROM RAISED UNION ALL SELECT NAME, SHARED FROM WANTED WHERE SHARED IS NOT NULL";
+
+	private static final String UNLESS_SERIALIZABLE = " OR CURRENT_SETTING('transaction_isolation') <> 'serializable'";
 
 	private final FenceDatabase database;
 
@@ -73,7 +74,12 @@ final class PostgresRows {
 	PostgresRows(FenceDatabase database) {
 		this.database = database;
 		this.findTable = FIND_TABLE.formatted(database.table());
-		this.take = TAKE.formatted(database.table(), FenceDialect.POSTGRESQL.epochSeconds(), FenceDialect.KEEP_GREATER);
+		this.take = takeSql(UNLESS_SERIALIZABLE);
+	}
+
+	private String takeSql(String alsoShared) {
+		return TAKE.formatted(this.database.table(), FenceDialect.POSTGRESQL.epochSeconds(), FenceDialect.KEEP_GREATER,
+				alsoShared);
 	}
 
 	/**
@@ -90,10 +96,20 @@ final class PostgresRows {
 		String prelude = "SELECT " + ((schema != null) ? this.findTable : "NULL") + ", " + TransactionMarks.lock(marks);
 		List<Object> first = new ArrayList<>((schema != null) ? List.of(standIn) : List.of());
 		first.addAll(marks);
-		List<Object> second = List.of(election, tokens.keySet().toArray(String[]::new),
+		List<Object> rows = List.of(tokens.keySet().toArray(String[]::new),
 				tokens.values().stream().mapToLong(Long::longValue).toArray());
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
-		Answer answer = send(runner, timeout, prelude, first, second);
+		Answer answer = (this.refused) ? null : sendTogether(runner, timeout, prelude, values(first, election, rows));
+		if (answer == null) {
+			// A firewall may also refuse a setting in a condition.
+			boolean shared = election || connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
+			answer = new Answer(
+					runner.<@Nullable String>run(prelude, timeout, first,
+							(query) -> searchPathIn(query.executeQuery())),
+					runner.run(takeSql(""), timeout, values(List.of(), shared, rows),
+							(query) -> tokensIn(query.executeQuery())));
+			this.refused = true;
+		}
 		String path = answer.searchPath();
 		if (path != null) {
 			runner.execute("SELECT SET_CONFIG('search_path', ?, TRUE)", timeout,
@@ -102,32 +118,35 @@ final class PostgresRows {
 		return answer.tokens();
 	}
 
-	private Answer send(StatementRunner runner, int timeout, String prelude, List<Object> first, List<Object> second)
+	private static List<Object> values(List<Object> ofPrelude, boolean shared, List<Object> rows) {
+		List<Object> values = new ArrayList<>(ofPrelude);
+		values.add(shared);
+		values.addAll(rows);
+		return values;
+	}
+
+	/**
+	 * Sends both statements.
+	 * @return null if the data source has refused that
+	 */
+	private @Nullable Answer sendTogether(StatementRunner runner, int timeout, String prelude, List<Object> values)
 			throws SQLException {
-		if (!this.refused) {
-			try {
-				List<Object> values = new ArrayList<>(first);
-				values.addAll(second);
-				return runner.run(prelude + "; " + this.take, timeout, values, (statements) -> {
-					statements.execute();
-					String path = searchPathIn(statements.getResultSet());
-					statements.getMoreResults();
-					return new Answer(path, tokensIn(statements.getResultSet()));
-				});
-			}
-			catch (SQLException ex) {
-				// The failures of the database and of its driver have a state.
-				if (ex.getSQLState() != null) {
-					throw ex;
-				}
-				logger.debug("The data source has refused two statements at once, so they are sent one by one", ex);
-			}
+		try {
+			return runner.run(prelude + "; " + this.take, timeout, values, (statements) -> {
+				statements.execute();
+				String path = searchPathIn(statements.getResultSet());
+				statements.getMoreResults();
+				return new Answer(path, tokensIn(statements.getResultSet()));
+			});
 		}
-		Answer answer = new Answer(
-				runner.<@Nullable String>run(prelude, timeout, first, (query) -> searchPathIn(query.executeQuery())),
-				runner.run(this.take, timeout, second, (query) -> tokensIn(query.executeQuery())));
-		this.refused = true;
-		return answer;
+		catch (SQLException ex) {
+			// The failures of the database and of its driver have a state.
+			if (ex.getSQLState() != null) {
+				throw ex;
+			}
+			logger.debug("The data source has refused two statements at once, so they are sent one by one", ex);
+			return null;
+		}
 	}
 
 	private static @Nullable String searchPathIn(ResultSet row) throws SQLException {

@@ -486,6 +486,18 @@ class FenceTableTests {
 		return this.jdbc.queryForObject("SELECT amount FROM tally", Integer.class);
 	}
 
+	@Test
+	void oneOlderTokenAmongSeveralRejectsTheTransaction() {
+		under("b", 3, () -> inNewTransaction(this::increment));
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(
+				() -> under("a", 2, () -> under("b", 2, () -> under("c", 2, () -> inNewTransaction(Assertions::fail)))))
+			.withMessageContainingAll("'b'", "seen the token 3");
+		under("a", 2,
+				() -> under("b", 3, () -> under("c", 4, () -> under("c", 4, () -> inNewTransaction(this::increment)))));
+		assertThat(this.jdbc.queryForList("SELECT TOKEN FROM ATOMIX_FENCE ORDER BY NAME", Long.class))
+			.containsExactly(2L, 3L, 4L);
+	}
+
 	void fenced(long token, Runnable work) {
 		under("a", token, () -> inNewTransaction(work));
 	}

@@ -19,19 +19,27 @@ package io.github.atomixspring.spring.fencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Phaser;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+
+import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests fences with a server of this machine.
@@ -77,6 +85,27 @@ class PostgresFenceTableTests extends FenceTableTests {
 			assertThat(new JdbcTemplate(shop).queryForObject("SELECT CURRENT_SCHEMA", String.class)).isEqualTo("shop");
 		}
 		assertThat(this.jdbc.queryForList("SELECT * FROM shop.SHOP_FENCE")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "jdbc:wrap-jdbc:filters=wall:" })
+	void tenantWithoutATableIsFencedInTheDefaultOneAndKeepsItsSearchPath(String firewall) {
+		DataSource source = new DriverManagerDataSource(firewall + this.pool.getJdbcUrl());
+		JdbcTemplate tenant = new JdbcTemplate(source);
+		JdbcTransactionManager manager = new JdbcTransactionManager(source);
+		FenceTable table = new FenceTable(source, "ATOMIX_FENCE", "test", () -> false);
+		table.fence(manager);
+		table.prepare();
+		for (String path : List.of("", "north, \"South Coast\"", "public")) {
+			LongConsumer work = (token) -> new TransactionTemplate(manager).executeWithoutResult((status) -> {
+				tenant.queryForObject("SELECT SET_CONFIG('search_path', ?, TRUE)", String.class, path);
+				under("in " + path, token, Fence::joinTransactions);
+				assertThat(tenant.queryForObject("SELECT CURRENT_SETTING('search_path')", String.class))
+					.isEqualTo(path);
+			});
+			work.accept(2);
+			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> work.accept(1));
+		}
 	}
 
 	@Override

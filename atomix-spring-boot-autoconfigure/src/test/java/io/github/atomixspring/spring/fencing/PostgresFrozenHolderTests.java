@@ -182,6 +182,16 @@ class PostgresFrozenHolderTests {
 		}
 	}
 
+	@Test
+	void holderOfSeveralLocksEndsTheFormerHolderOfOne() {
+		CompletableFuture<Void> woken = new CompletableFuture<>();
+		Future<?> frozen = block(this.transactions, lock("seat-b", 1), woken::join);
+		assertThat(this.threads.submit(() -> FenceTableTests.under("seat-a", 2,
+				() -> run(this.transactions, lock("seat-b", 3), () -> woken.complete(null)))))
+			.succeedsWithin(WAIT);
+		assertThat(frozen).failsWithin(WAIT);
+	}
+
 	private void record(Fence fence, Runnable work) {
 		JdbcTransactionManager manager = new JdbcTransactionManager(this.shop);
 		CompletionRecord record = new ExactlyOnce("once", WorkTransactions.of(manager),
