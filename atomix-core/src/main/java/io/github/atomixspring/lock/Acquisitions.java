@@ -115,6 +115,10 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		}
 	}
 
+	PrimitiveSession session() {
+		return this.session;
+	}
+
 	WaitList<Grant> waits() {
 		return this.waits;
 	}
@@ -126,13 +130,23 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @return the acquisition
 	 */
 	Wait<Grant> begin(boolean queue, long lease) {
-		return this.waits.begin((number) -> {
-			Command command = new LockMessages.Acquire(this.id, number, queue, lease);
-			return (lease != 0) ? ask(number, command, lease) : this.session.submit(command);
-		});
+		return this.waits
+			.begin((number) -> ask(number, new LockMessages.Acquire(this.id, number, queue, lease), lease));
+	}
+
+	/**
+	 * Begins an acquisition that is refused unless this lock is free, and an acquisition
+	 * of another lock has been granted.
+	 */
+	Wait<Grant> beginAfter(Acquisitions other, Wait<Grant> previous, long lease) {
+		return this.waits.beginTentatively((number) -> ask(number,
+				new LockMessages.AcquireNext(this.id, number, lease, other.id, previous.number()), lease));
 	}
 
 	private CompletableFuture<Result> ask(long number, Command command, long millis) {
+		if (millis == 0) {
+			return this.session.submit(command);
+		}
 		long sent = this.clock.getAsLong();
 		this.leases.computeIfAbsent(number, (key) -> new Lease(millis, sent));
 		return this.session.submit(command).thenApply((result) -> {

@@ -79,7 +79,7 @@ final class LockCalls implements AsyncDistributedLock {
 		return handOut(acquisition, (grant) -> handle(grant.orElseThrow()));
 	}
 
-	private CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
+	CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
 		return handOut(acquisition, (grant) -> grant.map(this::handle));
 	}
 

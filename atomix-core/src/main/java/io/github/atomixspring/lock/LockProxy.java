@@ -63,7 +63,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 
 	private final LockCalls calls;
 
-	private final AsyncDistributedLock async;
+	private final LockCalls async;
 
 	/**
 	 * Creates a lock.
@@ -126,7 +126,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 				|| enter(this.acquisitions.waits().awaitInterruptibly(beginForThread(() -> begin(timeout, lease))));
 	}
 
-	private Wait<Grant> beginForThread(Supplier<Wait<Grant>> acquisition) {
+	<T> T beginForThread(Supplier<T> acquisition) {
 		fencing().hooks().beforeWait();
 		return acquisition.get();
 	}
@@ -163,7 +163,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 				: this.acquisitions.unlock(grant);
 	}
 
-	private boolean reenterInterruptibly() throws InterruptedException {
+	boolean reenterInterruptibly() throws InterruptedException {
 		checkInterrupt();
 		return reenter();
 	}
@@ -184,7 +184,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 		return true;
 	}
 
-	private boolean enter(Optional<Grant> granted) {
+	boolean enter(Optional<Grant> granted) {
 		granted.ifPresent((grant) -> track(hold(grant, usersOf(grant)), false));
 		return granted.isPresent();
 	}
@@ -208,7 +208,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 			}
 			lock.kept.computeIfPresent(thread, (same, hold) -> (hold.grant() != grant) ? hold : null);
 			return lock.release(grant);
-		});
+		}, session()::beginBatch);
 	}
 
 	private void track(ThreadHold hold, boolean reentry) {
@@ -315,6 +315,13 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	@Override
 	public AsyncDistributedLock async() {
 		return this.async;
+	}
+
+	/**
+	 * Returns the outcome of an acquisition as {@link #async()} would.
+	 */
+	CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
+		return this.async.expose(acquisition);
 	}
 
 	Acquisitions acquisitions() {

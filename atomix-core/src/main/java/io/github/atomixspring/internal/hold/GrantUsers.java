@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.primitive.Registration;
+
 /**
  * Counts those who need one grant of a lock: the thread that has acquired it, and the
  * transactions of that thread. The last one to leave releases it. Any thread may leave,
@@ -31,11 +33,29 @@ public final class GrantUsers {
 
 	private final Supplier<CompletableFuture<Void>> release;
 
+	private final Supplier<Registration> batches;
+
 	/**
 	 * Creates an instance whose first user is the thread.
 	 */
 	public GrantUsers(Supplier<CompletableFuture<Void>> release) {
+		this(release, () -> () -> {
+		});
+	}
+
+	/**
+	 * Does the same for a grant whose release can travel with others.
+	 */
+	public GrantUsers(Supplier<CompletableFuture<Void>> release, Supplier<Registration> batches) {
 		this.release = release;
+		this.batches = batches;
+	}
+
+	/**
+	 * Lets the releases of this node travel together until the result is closed.
+	 */
+	public Registration beginBatch() {
+		return this.batches.get();
 	}
 
 	/**

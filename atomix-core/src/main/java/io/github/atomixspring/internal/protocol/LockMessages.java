@@ -45,6 +45,30 @@ public final class LockMessages {
 	}
 
 	/**
+	 * Acquires a free lock, but only if an acquisition of the same session holds another
+	 * one. So one batch can take several locks in their order, and never has a later one
+	 * without the earlier ones. Answers {@link Reply}, and is never queued.
+	 *
+	 * @param target the lock
+	 * @param acquisition the number of the acquisition, unique in the session
+	 * @param lease the longest time the lock is held, from the grant; zero for no limit
+	 * @param previous the other lock
+	 * @param previousAcquisition the number of the acquisition that must hold it
+	 */
+	@Kind(333)
+	public record AcquireNext(PrimitiveId target, long acquisition, long lease, PrimitiveId previous,
+			long previousAcquisition) implements Command {
+		public AcquireNext {
+			RequiredFields.check(target, previous);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.LOCK_CHAINS;
+		}
+	}
+
+	/**
 	 * Releases a lock or withdraws a queued acquisition. Answers {@link Released}.
 	 *
 	 * @param target the lock

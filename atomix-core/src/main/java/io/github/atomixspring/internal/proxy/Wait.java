@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pending request of one owner for a grant, see {@link WaitList}. It is put to the
  * cluster under a number, and under a new one where it is put again. All but the outcome
- * is touched in the mailbox only.
+ * and the number is touched in the mailbox only.
  *
  * @param <T> the type of what is granted
  */
@@ -36,7 +36,7 @@ public final class Wait<T> {
 
 	private final CompletableFuture<Optional<T>> outcome;
 
-	private long number;
+	private volatile long number;
 
 	boolean sent;
 
@@ -85,8 +85,7 @@ public final class Wait<T> {
 	}
 
 	/**
-	 * Returns the number under which it was granted. Only for the owner of a grant, or in
-	 * the mailbox.
+	 * Returns the number under which it was last asked, or zero before that.
 	 */
 	public long number() {
 		return this.number;

@@ -81,6 +81,15 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	}
 
 	/**
+	 * Holds all commands back for a moment, so that the next ones travel together.
+	 * @return sends them, and must be closed once, before the caller waits for anything
+	 */
+	default Registration beginBatch() {
+		return () -> {
+		};
+	}
+
+	/**
 	 * Counts the data of a bulk call toward the limit on large calls.
 	 * @return ends the count, and must be closed once
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the limit is

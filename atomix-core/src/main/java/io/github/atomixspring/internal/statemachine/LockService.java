@@ -76,6 +76,22 @@ final class LockService extends Service {
 		return unsupported(command);
 	}
 
+	/**
+	 * Applies a command that depends on another lock.
+	 * @param previous the service of that lock, if there is one
+	 */
+	Result acquireNext(LockMessages.AcquireNext next, @Nullable Service previous, long session, Context context) {
+		Request request = new Request(session, next.acquisition());
+		boolean follows = previous instanceof LockService lock
+				&& lock.isHeldBy(new Request(session, next.previousAcquisition()));
+		return (follows || isHeldBy(request)) ? acquire(request, false, next.lease(), context)
+				: new LockMessages.Reply(LockMessages.Reply.REFUSED, 0);
+	}
+
+	private boolean isHeldBy(Request request) {
+		return this.holder != null && this.holder.request.equals(request);
+	}
+
 	private Result acquire(Request request, boolean queue, long lease, Context context) {
 		if (lease < 0) {
 			return ErrorCode.ILLEGAL.failure("The lease must not be negative");
@@ -100,7 +116,7 @@ final class LockService extends Service {
 	}
 
 	private Result release(Request request, Context context) {
-		if (this.holder != null && this.holder.request.equals(request)) {
+		if (isHeldBy(request)) {
 			vacate(context);
 			return new LockMessages.Released(LockMessages.Released.RELEASED);
 		}

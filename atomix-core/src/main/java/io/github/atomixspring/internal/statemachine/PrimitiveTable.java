@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.KeyTypeMessages;
 import io.github.atomixspring.internal.protocol.Limits;
+import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
@@ -313,6 +314,9 @@ final class PrimitiveTable {
 			service.removeListener(session.id());
 			service.unlistened(session.id(), this.context);
 			return new Result.Done();
+		}
+		if (command instanceof LockMessages.AcquireNext next && service instanceof LockService lock) {
+			return lock.acquireNext(next, this.services.get(next.previous()), session.id(), this.context);
 		}
 		if (command instanceof CacheMessages.Write write) {
 			return this.caches.write(service, write, this.context, this::dispose);

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.lock;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
@@ -44,11 +44,12 @@ import org.jspecify.annotations.Nullable;
  * thread. A method that returns a plain value uses {@link ThreadLocks} instead.
  *
  * @param names the locks of this call, in the order in which all callers take them
+ * @param acquisition acquires one lock, or null to ask the cluster for several at once
  */
-record LockGuard(LockedMethod method, List<String> names, Acquisition acquisition) implements Guard {
+record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition acquisition) implements Guard {
 
 	LockGuard(LockedMethod method, List<String> names) {
-		this(method, names, LockedMethod::acquire);
+		this(method, names, null);
 	}
 
 	@Override
@@ -69,7 +70,7 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 	}
 
 	/**
-	 * Acquires the lock from the cluster, or from the transaction that holds it.
+	 * Acquires a lock for a transaction, or from the one that holds it.
 	 */
 	@FunctionalInterface
 	interface Acquisition {
@@ -79,13 +80,16 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 	}
 
 	/**
-	 * Acquires the locks of one call, one after another.
+	 * Acquires the locks of one call in their order.
 	 */
 	private static final class Handles {
 
 		private final CompletableFuture<Decision> decision = new CompletableFuture<>();
 
 		private final Queue<Wait> waits = new ConcurrentLinkedQueue<>();
+
+		/** The next locks, if they were asked for together with an earlier one. */
+		private final Queue<Wait> ahead = new ArrayDeque<>();
 
 		private final List<HeldLock> held = new ArrayList<>();
 
@@ -105,7 +109,10 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 		void acquireRest() {
 			Wait wait;
 			do {
-				wait = begin(this.guard.names.get(this.held.size()));
+				if (this.ahead.isEmpty()) {
+					begin(this.guard.names.subList(this.held.size(), this.guard.names.size()));
+				}
+				wait = this.ahead.remove();
 			}
 			while (wait.answer.isDone() && needsMoreAfter(wait));
 			Wait open = wait;
@@ -118,19 +125,39 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 			}
 		}
 
-		private Wait begin(String name) {
-			LockedMethod method = (this.held.isEmpty()) ? this.guard.method
-					: this.guard.method.withWaitSince(this.start);
-			Wait wait = new Wait(name,
-					Futures.attempt(() -> this.guard.acquisition.begin(method, method.atomix().get().lock(name))));
-			this.waits.add(wait);
+		private void begin(List<String> names) {
+			for (CompletableFuture<Optional<LockHandle>> answer : ask(names)) {
+				this.ahead.add(new Wait(names.get(this.ahead.size()), answer, !this.ahead.isEmpty()));
+			}
+			this.waits.addAll(this.ahead);
 			if (this.ended) {
 				end();
 			}
-			return wait;
+		}
+
+		private List<CompletableFuture<Optional<LockHandle>>> ask(List<String> names) {
+			LockedMethod method = (this.held.isEmpty()) ? this.guard.method
+					: this.guard.method.withWaitSince(this.start);
+			Acquisition one = this.guard.acquisition;
+			try {
+				return (one != null) ? List.of(one.begin(method, method.atomix().get().lock(names.get(0))))
+						: method.acquireChain(method.locks(names));
+			}
+			catch (RuntimeException ex) {
+				return List.of(CompletableFuture.failedFuture(ex));
+			}
 		}
 
 		private boolean needsMoreAfter(Wait wait) {
+			if (wait.tentative && !this.ended && wait.granted().isEmpty()) {
+				// A later lock must not be kept during the wait for this one.
+				for (Wait later = this.ahead.poll(); later != null; later = this.ahead.poll()) {
+					if (this.waits.remove(later)) {
+						later.end();
+					}
+				}
+				return true;
+			}
 			LockedMethod method = this.guard.method;
 			try {
 				Optional<LockHandle> handle = wait.answer.join();
@@ -161,13 +188,20 @@ record LockGuard(LockedMethod method, List<String> names, Acquisition acquisitio
 
 	}
 
-	private record Wait(String name, CompletableFuture<Optional<LockHandle>> answer) {
+	/**
+	 * The request for one lock.
+	 *
+	 * @param tentative whether it does not wait, and is repeated unless it is granted
+	 */
+	private record Wait(String name, CompletableFuture<Optional<LockHandle>> answer, boolean tentative) {
+
+		Optional<LockHandle> granted() {
+			return (this.answer.isCompletedExceptionally()) ? Optional.empty() : this.answer.join();
+		}
 
 		CompletableFuture<Void> end() {
 			this.answer.cancel(true);
-			Optional<LockHandle> granted = (this.answer.isCompletedExceptionally()) ? Optional.empty()
-					: this.answer.join();
-			return granted.map((handle) -> KeptLocks.unlessUnconfirmed(this.name, handle.unlock()))
+			return granted().map((handle) -> KeptLocks.unlessUnconfirmed(this.name, handle.unlock()))
 				.orElseGet(() -> CompletableFuture.completedFuture(null));
 		}
 

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -38,6 +39,7 @@ import io.github.atomixspring.internal.spring.guard.OuterGrants;
 import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -148,12 +150,13 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	/**
-	 * Acquires a lock for the calling thread.
-	 * @return whether it is held
+	 * Acquires the first lock for the calling thread, and the next ones that are free.
+	 * @param acquired is told of each
 	 */
-	boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
+	void tryLock(List<DistributedLock> locks, Duration wait, Consumer<DistributedLock> acquired)
+			throws InterruptedException {
 		try (Registration strict = strictUnlessSkipping()) {
-			return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
+			new LockChain(locks, wait, this.lease).tryLock(acquired);
 		}
 	}
 
@@ -162,11 +165,22 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
+		return acquireChain(List.of(lock)).get(0);
+	}
+
+	/**
+	 * Asks for the first lock, and for the next ones that are free.
+	 * @return as for {@link LockChain#tryLockAsync()}
+	 */
+	List<CompletableFuture<Optional<LockHandle>>> acquireChain(List<DistributedLock> locks) {
 		this.entities.beforeWait();
 		try (Registration strict = strictUnlessSkipping()) {
-			return (this.lease != null) ? lock.async().tryLock(this.maxWait, this.lease)
-					: lock.async().tryLock(this.maxWait);
+			return new LockChain(locks, this.maxWait, this.lease).tryLockAsync();
 		}
+	}
+
+	List<DistributedLock> locks(List<String> names) {
+		return names.stream().map(this.atomix.get()::lock).toList();
 	}
 
 	// A strict wait throws if the cluster does not answer, so that the caller can tell a

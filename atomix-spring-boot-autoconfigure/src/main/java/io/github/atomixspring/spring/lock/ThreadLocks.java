@@ -91,10 +91,14 @@ final class ThreadLocks {
 	private @Nullable Object acquireAndProceed(MethodInvocation invocation, List<String> names) throws Throwable {
 		boolean first = HeldLock.current().isEmpty() && (this.transaction == null || !this.transaction.hasLocks());
 		long start = this.method.nanoTime();
-		for (String name : names) {
-			LockedMethod rest = (this.locks.isEmpty()) ? this.method : this.method.withWaitSince(start);
-			if (!acquire(name, rest.maxWait())) {
-				return this.method.reject(invocation, name, !this.waiters.isEmpty() && lastWaiter().gaveWay());
+		List<DistributedLock> wanted = this.method.locks(names);
+		while (this.locks.size() < wanted.size()) {
+			int next = this.locks.size();
+			acquire(wanted.subList(next, wanted.size()),
+					((next == 0) ? this.method : this.method.withWaitSince(start)).maxWait());
+			if (this.locks.size() == next) {
+				return this.method.reject(invocation, names.get(next),
+						!this.waiters.isEmpty() && lastWaiter().gaveWay());
 			}
 		}
 		Grant grant = (this.waiters.isEmpty()) ? Grant.REENTERED : (first) ? Grant.FIRST : Grant.ADDITIONAL;
@@ -109,40 +113,53 @@ final class ThreadLocks {
 		return this.waiters.get(this.waiters.size() - 1);
 	}
 
-	private boolean acquire(String name, Duration maxWait) throws InterruptedException {
-		DistributedLock lock = this.method.atomix().get().lock(name);
-		boolean reentry = (lock instanceof ManagedLock managed) ? managed.canReenter() : lock.isHeldByCurrentThread();
+	/**
+	 * Acquires the first lock unless the time runs out, and the next ones that are free.
+	 */
+	private void acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
+		DistributedLock first = wanted.get(0);
+		boolean reentry = (first instanceof ManagedLock managed) ? managed.canReenter() : first.isHeldByCurrentThread();
 		try (Registration bypass = ManualLocks.bypass()) {
-			if (!((reentry) ? this.method.tryLock(lock, maxWait) : awaitLock(lock, maxWait))) {
-				return false;
+			if (reentry) {
+				this.method.tryLock(List.of(first), maxWait, this::keep);
+			}
+			else {
+				awaitLocks(wanted, maxWait);
 			}
 		}
 		catch (InterruptedException ex) {
 			if (this.method.declaresInterruption()) {
 				throw ex;
 			}
-			throw this.method.interrupted(name, ex);
+			throw this.method.interrupted(first.name(), ex);
 		}
+	}
+
+	private void awaitLocks(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
+		Waiter first = join(wanted.get(0));
+		this.method.entities().beforeWait();
+		Duration wait = first.awaitTurn(maxWait);
+		if (wait != null) {
+			this.method.tryLock(wanted, wait, (lock) -> {
+				((lock != wanted.get(0)) ? join(lock) : first).hold();
+				keep(lock);
+			});
+		}
+	}
+
+	private Waiter join(DistributedLock lock) {
+		this.waiters.add(this.method.queue().join(lock.name()));
+		return lastWaiter();
+	}
+
+	private void keep(DistributedLock lock) {
 		this.locks.add(lock);
-		Hold hold = this.method.fencing().find(name);
+		Hold hold = this.method.fencing().find(lock.name());
 		if (hold != null) {
 			this.kept.add(hold);
 			this.holds.add(hold);
 		}
 		this.held.add(HeldLock.of(lock));
-		return true;
-	}
-
-	private boolean awaitLock(DistributedLock lock, Duration maxWait) throws InterruptedException {
-		Waiter waiter = this.method.queue().join(lock.name());
-		this.waiters.add(waiter);
-		this.method.entities().beforeWait();
-		Duration wait = waiter.awaitTurn(maxWait);
-		boolean acquired = wait != null && this.method.tryLock(lock, wait);
-		if (acquired) {
-			waiter.hold();
-		}
-		return acquired;
 	}
 
 	private void release(Consumer<RuntimeException> losses) {

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
+import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -71,7 +72,9 @@ public final class KeptLocks {
 
 	private synchronized List<CompletableFuture<Void>> beginRelease() {
 		List<CompletableFuture<Void>> releases = new ArrayList<>(this.names.size());
-		this.names.forEach((users, name) -> releases.add(unlessUnconfirmed(name, users.leave())));
+		try (Registration batch = (this.names.size() > 1) ? this.names.keySet().iterator().next().beginBatch() : null) {
+			this.names.forEach((users, name) -> releases.add(unlessUnconfirmed(name, users.leave())));
+		}
 		this.names.clear();
 		return releases;
 	}
