@@ -71,6 +71,13 @@ class ClassLoadingIntegrationTests {
 				(name) -> name.equals(mappers) || name.startsWith("tools.jackson.dataformat."));
 	}
 
+	@Test
+	void memberWithOnlyAMapLoadsNoMessagesOfTreesOrBarriers(@TempDir Path directory) throws Exception {
+		String protocol = "io.github.atomixspring.internal.protocol.";
+		assertNothingIsLoaded(PlainMember.class, directory, protocol + "TreeMessages",
+				(name) -> name.startsWith(protocol + "TreeMessages") || name.startsWith(protocol + "BarrierMessages"));
+	}
+
 	private static void assertNothingIsLoaded(Class<? extends Runnable> scenario, Path directory, String example,
 			Predicate<String> unwanted) throws Exception {
 		RecordingClassLoader loader = new RecordingClassLoader(unwanted);
