@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("full-length")
 class RemovedIntegrationsTests {
+
+	private static final String BASE = "io.github.atomixspring.";
 
 	private static final String INTEGRATION = "|spring-integration-.*|spring-boot-integration";
 
@@ -127,14 +130,17 @@ class RemovedIntegrationsTests {
 	}
 
 	@Test
-	void startsWithoutAll() throws Exception {
-		start(jars(optional()));
+	void startsWithoutAllAndLoadsNoneOfTheirFeatures() throws Exception {
+		assertThat(start(jars(optional())).packages()).contains("spring.lock")
+			.doesNotContain("spring.actuate", "spring.bucket4j", "spring.console", "spring.discovery", "spring.health",
+					"spring.integration", "spring.kafka", "spring.metrics", "spring.observation", "spring.rabbit",
+					"spring.shedlock");
 	}
 
 	@Test
 	@Tag("slow")
 	void startsWithAll() throws Exception {
-		assertThat(start("")).contains("atomixMetrics", "atomixLockRegistry", "atomixLockProvider",
+		assertThat(start("").beans()).contains("atomixMetrics", "atomixLockRegistry", "atomixLockProvider",
 				"atomixHealthContributor", "atomixEndpoint");
 	}
 
@@ -146,7 +152,7 @@ class RemovedIntegrationsTests {
 		return dependency + NEEDED_BY.getOrDefault(dependency, "");
 	}
 
-	private static List<String> start(String removed) throws Exception {
+	private static Start start(String removed) throws Exception {
 		Pattern jars = Pattern.compile("(" + removed + ")-\\d.*\\.jar");
 		List<URL> urls = new ArrayList<>();
 		List<String> gone = new ArrayList<>();
@@ -164,7 +170,12 @@ class RemovedIntegrationsTests {
 		try (URLClassLoader loader = new OwnClasses(urls.toArray(URL[]::new))) {
 			thread.setContextClassLoader(loader);
 			Object beans = loader.loadClass(OptionalApplication.class.getName()).getMethod("start").invoke(null);
-			return Arrays.asList((String[]) beans);
+			return new Start(Arrays.asList((String[]) beans),
+					Stream.of(loader.getDefinedPackages())
+						.map(Package::getName)
+						.filter((name) -> name.startsWith(BASE))
+						.map((name) -> name.substring(BASE.length()))
+						.toList());
 		}
 		catch (InvocationTargetException ex) {
 			throw new IllegalStateException("Does not start without " + removed, ex.getCause());
@@ -176,6 +187,9 @@ class RemovedIntegrationsTests {
 
 	private static URL url(String entry) throws MalformedURLException {
 		return Path.of(entry).toUri().toURL();
+	}
+
+	private record Start(List<String> beans, List<String> packages) {
 	}
 
 	private record Pair(String missing, String present) {

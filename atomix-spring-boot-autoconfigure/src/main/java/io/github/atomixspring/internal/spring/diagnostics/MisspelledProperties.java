@@ -79,7 +79,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	List<String> check(Predicate<Class<?>> isBound, Predicate<String> hasBean, boolean inTest) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
-		PropertyNames known = new PropertyNames(this.root, sources);
+		PropertyNames known = PropertyNames.inUse(this.root, sources);
 		List<String> warnings = new ArrayList<>(
 				new UnknownProperties(this.environment, sources, known).check(this.violation));
 		MistakenValues values = new MistakenValues(this.environment, this.violation);

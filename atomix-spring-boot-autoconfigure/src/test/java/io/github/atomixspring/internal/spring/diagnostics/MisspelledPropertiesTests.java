@@ -163,6 +163,13 @@ class MisspelledPropertiesTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "atomix.kafak.enabled, atomix.kafka.enabled", "atomix.consle.enabled, atomix.console.enabled" })
+	void misspelledGroupIsRefusedWithThePropertyThatWasMeant(String name, String meant) {
+		TestPropertyValues.of(name + "=true").applyTo(this.environment);
+		assertRefused(() -> find("A", "x"), name, "Write '" + meant + "' instead");
+	}
+
 	@Test
 	void propertyUnderSpringIsRefusedWithItsRightName() {
 		assertRefused(() -> find("SPRING_ATOMIX_NODE_ID", "a"), "spring.atomix.node.id", "'atomix.node.id'");
