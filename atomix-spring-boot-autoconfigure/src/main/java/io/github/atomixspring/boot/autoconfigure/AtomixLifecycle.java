@@ -25,6 +25,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.spring.node.MissingCluster;
+import io.github.atomixspring.internal.spring.node.RegistryStorage;
 import io.github.atomixspring.internal.spring.node.ReplicaHolder;
 import io.github.atomixspring.internal.spring.node.StartupWait;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
@@ -73,6 +74,8 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 
 	private final ConfigurableApplicationContext context;
 
+	private volatile @Nullable RegistryStorage registryStorage;
+
 	private volatile boolean stopsWhenDestroyed;
 
 	private volatile boolean startedInBackground;
@@ -91,6 +94,9 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (bean instanceof RegistryStorage storage) {
+			this.registryStorage = storage;
+		}
 		if (bean instanceof Atomix node && !this.startedInBackground && isOnlyNode()) {
 			this.stopsWhenDestroyed = true;
 			if (!endsWithRefresh()) {
@@ -161,10 +167,10 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 	}
 
 	// A bean whose initialization fails is not destroyed.
-	private static void startOrClose(Atomix node, Supplier<RegistryProperties> registry) {
+	private void startOrClose(Atomix node, Supplier<RegistryProperties> registry) {
 		boolean started = false;
 		try {
-			node.start();
+			startNode(node);
 			if (node instanceof AtomixReplica replica && replica.registryStatus().isPresent()) {
 				RegistryProperties properties = registry.get();
 				StartupWait.await(replica, properties.getStartupTimeout(), properties.getLease());
@@ -176,6 +182,14 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 				node.close();
 			}
 		}
+	}
+
+	private void startNode(Atomix node) {
+		RegistryStorage storage = this.registryStorage;
+		if (storage != null) {
+			storage.completeLogin();
+		}
+		node.start();
 	}
 
 	/**
@@ -198,7 +212,7 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 			TrainingRun.runIfRecorded();
 		}
 		else if (!node.isRunning()) {
-			node.start();
+			startNode(node);
 			awaitCluster(node);
 		}
 	}

@@ -80,6 +80,8 @@ final class RegistryDatabase implements RegistryStorage, AutoCloseable {
 
 	private @Nullable Boolean inMemory;
 
+	private volatile boolean loginPostponed;
+
 	private RegistryDatabase(DataSource setup, DataSource registry, DataSource archive, Runnable... closers) {
 		this.setup = setup;
 		this.registry = registry;
@@ -201,15 +203,29 @@ final class RegistryDatabase implements RegistryStorage, AutoCloseable {
 			return false;
 		}
 		if (this.inMemory == null) {
-			try {
-				this.inMemory = withAutoCommit(EmbeddedDatabaseConnection::isEmbedded);
-			}
-			catch (SQLException ex) {
-				logger.debug("The database of the registry cannot be reached, so it is not in memory", ex);
-				this.inMemory = false;
-			}
+			// A replica logs in on the thread that starts it, while other beans are made.
+			this.loginPostponed = Libraries.HIKARI && HikariPools.isCopyForServer(this.setup);
+			this.inMemory = !this.loginPostponed && askIfInMemory();
 		}
 		return this.inMemory;
+	}
+
+	@Override
+	public void completeLogin() {
+		if (this.loginPostponed) {
+			this.loginPostponed = false;
+			askIfInMemory();
+		}
+	}
+
+	private boolean askIfInMemory() {
+		try {
+			return withAutoCommit(EmbeddedDatabaseConnection::isEmbedded);
+		}
+		catch (SQLException ex) {
+			logger.debug("The database of the registry cannot be reached, so it is not in memory", ex);
+			return false;
+		}
 	}
 
 	/**

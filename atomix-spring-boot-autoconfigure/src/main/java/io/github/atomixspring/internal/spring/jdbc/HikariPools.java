@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.jdbc;
 
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
@@ -47,6 +48,8 @@ public final class HikariPools {
 	private static final long CONNECTION_TIMEOUT_MILLIS = 4000;
 
 	private static final long VALIDATION_TIMEOUT_MILLIS = 2000;
+
+	private static final Pattern SERVER_URL = Pattern.compile("jdbc:(postgresql|mysql|mariadb|oracle|sqlserver):");
 
 	private HikariPools() {
 	}
@@ -100,6 +103,14 @@ public final class HikariPools {
 	public static boolean hasAutoCommit(DataSource dataSource) {
 		return DataSourceProxies.targetOf(dataSource) instanceof HikariDataSource pool
 				&& pool.getClass() == HikariDataSource.class && pool.isAutoCommit();
+	}
+
+	/**
+	 * Returns whether a data source is a copy whose URL names a database server.
+	 */
+	public static boolean isCopyForServer(DataSource dataSource) {
+		return dataSource instanceof RegistryPool pool
+				&& SERVER_URL.matcher(String.valueOf(pool.getJdbcUrl())).lookingAt();
 	}
 
 	static boolean isClosed(DataSource pool) {

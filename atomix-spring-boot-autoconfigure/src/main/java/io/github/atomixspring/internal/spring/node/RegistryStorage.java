@@ -27,4 +27,10 @@ public interface RegistryStorage {
 	 */
 	boolean isInMemory();
 
+	/**
+	 * Logs in if {@link #isInMemory()} has answered without doing so. The first login of
+	 * a process can take longer than a node waits for its registry.
+	 */
+	void completeLogin();
+
 }

@@ -23,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
@@ -63,9 +66,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -132,6 +137,30 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 					only.createStatement().execute("SELECT 1");
 					assertWorks(context);
 				}
+			});
+	}
+
+	@Test
+	void replicaLogsInToAServerInTheBackgroundAndBeforeItCallsTheRegistry() {
+		List<String> logins = new CopyOnWriteArrayList<>();
+		DataSource server = new DriverManagerDataSource(this.url, "sa", "");
+		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/schema-h2.sql")).execute(server);
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl("jdbc:postgresql:shop");
+		pool.setDataSource(new DelegatingDataSource(server) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				logins.add(Thread.currentThread().getName());
+				return super.getConnection();
+			}
+
+		});
+		this.withNode.withBean(DataSource.class, () -> pool)
+			.withPropertyValues("spring.sql.init.mode=never")
+			.run((context) -> {
+				assertWorks(context);
+				assertThat(logins).first().asString().startsWith("atomix-start");
 			});
 	}
 
