@@ -129,8 +129,9 @@ final class MemberChanges {
 		this.deployment.set("spring.autoconfigure.exclude", DataSourceAutoConfiguration.class.getName());
 		// This stands for the default port, which may be in use on this machine.
 		this.deployment.set("atomix.node.address", nextAddress());
+		this.deployment.set("atomix.cluster.single", "true");
 		this.deployment.start(newHosts("n1"));
-		this.deployment.unset("atomix.node.address");
+		Stream.of("atomix.node.address", "atomix.cluster.single").forEach(this.deployment::unset);
 		this.auditor.awaitService(this.cluster.members());
 	}
 
