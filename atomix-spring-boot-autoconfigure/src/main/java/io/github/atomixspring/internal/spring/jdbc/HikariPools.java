@@ -122,7 +122,14 @@ public final class HikariPools {
 	}
 
 	public static Copy copyForFencing(DataSource dataSource) {
-		return copyOfOne(dataSource, "atomix-fencing");
+		Copy copy = copyOfOne(dataSource, "atomix-fencing");
+		// Each wait has a copy of its own, and their meters would have the same name.
+		HikariDataSource pool = (HikariDataSource) copy.dataSource;
+		if (pool.getMetricsTrackerFactory() != null) {
+			pool.setMetricsTrackerFactory(null);
+		}
+		pool.setMetricRegistry(null);
+		return copy;
 	}
 
 	private static Copy copyOfOne(DataSource dataSource, String name) {
