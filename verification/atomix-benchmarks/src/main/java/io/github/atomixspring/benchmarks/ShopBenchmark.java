@@ -105,7 +105,9 @@ public final class ShopBenchmark {
 		measure("young");
 		for (Use use : this.options.uses()) {
 			for (ShopCluster cluster : contenders(use)) {
-				cluster.run(use, THREADS.get(0), this.options.warmUp());
+				if (!cluster.warmUp(use, THREADS.get(0), this.options.warmUp())) {
+					System.err.println("The JIT compiler is still busy with " + use + " in " + cluster.name());
+				}
 			}
 		}
 		measure("warm");

@@ -40,6 +40,8 @@ final class ShopCluster implements AutoCloseable {
 
 	private static final Duration POLL = Duration.ofMillis(10);
 
+	private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
+
 	private final List<Server> servers = new CopyOnWriteArrayList<>();
 
 	private final List<Worker> workers = new CopyOnWriteArrayList<>();
@@ -93,6 +95,29 @@ final class ShopCluster implements AutoCloseable {
 
 	Stack stack() {
 		return this.stack;
+	}
+
+	/**
+	 * Runs a use until the JIT compilers have little left to do, or the time is over.
+	 * @return whether they have little left
+	 */
+	boolean warmUp(Use use, int threads, Duration limit) throws IOException {
+		for (Duration spent = Duration.ZERO; spent.compareTo(limit) < 0; spent = spent.plus(WARM_UP_TURN)) {
+			Duration before = compilerTime();
+			Sample sample = run(use, threads, WARM_UP_TURN);
+			if (compilerTime().minus(before).multipliedBy(10).compareTo(sample.processorTime()) < 0) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private Duration compilerTime() throws IOException {
+		Duration sum = Duration.ZERO;
+		for (Worker worker : this.workers) {
+			sum = sum.plus(ProcessorTimes.ofCompiler(worker.pid()));
+		}
+		return sum;
 	}
 
 	/**

@@ -33,7 +33,8 @@ import org.springframework.boot.DefaultApplicationArguments;
 /**
  * What the command line of {@link ShopBenchmark} asks for.
  *
- * @param warmUp how long each shop runs each use between the young and the warm rounds
+ * @param warmUp how long each shop runs each use at most, between the young and the warm
+ * rounds
  * @param release the jar of another build's core, or null
  */
 record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, Duration roundTrip, boolean jpa,
@@ -43,8 +44,8 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			Usage: ShopBenchmark [options]
 			  --uses=A,B,...         some of: %s
 			  --rounds=N             the rounds of each condition (default 3)
-			  --turn-millis=N        the length of a turn (default 1000)
-			  --warm-up-seconds=N    the warm-up of each use in each shop (default 10)
+			  --turn-millis=N        the length of a turn (default 600)
+			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 30)
 			  --round-trip-micros=N  that of the last condition (default 1000); needs root unless 0
 			  --jpa                  update entities, instead of rows by JDBC
 			  --release=JAR          also measure this atomix-core, with the jars of the starter beside it
@@ -63,8 +64,8 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			.map(Use::valueOf)
 			.toList();
 		return new ShopOptions((uses.isEmpty()) ? List.of(Use.values()) : uses, number(line, "rounds", 3),
-				Duration.ofMillis(number(line, "turn-millis", 1000)),
-				Duration.ofSeconds(number(line, "warm-up-seconds", 10)),
+				Duration.ofMillis(number(line, "turn-millis", 600)),
+				Duration.ofSeconds(number(line, "warm-up-seconds", 30)),
 				Duration.of(number(line, "round-trip-micros", 1000), ChronoUnit.MICROS), line.containsOption("jpa"),
 				values(line, "release").stream().map(Path::of).map(SystemSpec::requireCore).findFirst().orElse(null),
 				values(line, "jvm-option"));
