@@ -70,13 +70,13 @@ public final class LeaseClock {
 			Lead known = Objects.requireNonNull(this.lead.get());
 			long before = this.monotonic.getAsLong();
 			long gained = this.wall.getAsLong() - before - known.wall;
+			if (gained >= 0 && gained < TOLERANCE) {
+				return before + known.suspended;
+			}
 			long now = this.monotonic.getAsLong();
 			if (now - before > PRECISION) {
 				// The thread stood still between the clocks: they cannot be compared.
 				continue;
-			}
-			if (gained >= 0 && gained < TOLERANCE) {
-				return now + known.suspended;
 			}
 			// Backwards it is followed at once, so that a later gain is seen in full.
 			Lead next = new Lead(known.wall + gained, known.suspended + Math.max(0, gained));

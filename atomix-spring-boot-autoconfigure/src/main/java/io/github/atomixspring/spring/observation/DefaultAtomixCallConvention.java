@@ -17,7 +17,12 @@
 package io.github.atomixspring.spring.observation;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.metrics.OperationKind;
+import io.github.atomixspring.metrics.OperationOutcome;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.spring.observation.AtomixCallDocumentation.HighCardinalityKeyNames;
 import io.github.atomixspring.spring.observation.AtomixCallDocumentation.LowCardinalityKeyNames;
 import io.micrometer.common.KeyValue;
@@ -34,6 +39,9 @@ public class DefaultAtomixCallConvention implements AtomixCallConvention {
 
 	private static final String NAME = "atomix.call";
 
+	/** Each call asks twice, and there are few combinations. */
+	private static final Map<Call, KeyValues> TAGS = new ConcurrentHashMap<>();
+
 	@Override
 	public String getName() {
 		return NAME;
@@ -46,9 +54,7 @@ public class DefaultAtomixCallConvention implements AtomixCallConvention {
 
 	@Override
 	public KeyValues getLowCardinalityKeyValues(AtomixCallContext context) {
-		return KeyValues.of(KeyValue.of(LowCardinalityKeyNames.KIND, value(context.getKind(), "")),
-				KeyValue.of(LowCardinalityKeyNames.TYPE, value(context.getType(), "cluster")),
-				KeyValue.of(LowCardinalityKeyNames.OUTCOME, value(context.getOutcome(), KeyValue.NONE_VALUE)));
+		return TAGS.computeIfAbsent(new Call(context.getKind(), context.getType(), context.getOutcome()), Call::tags);
 	}
 
 	@Override
@@ -60,6 +66,16 @@ public class DefaultAtomixCallConvention implements AtomixCallConvention {
 
 	private static String value(@Nullable Enum<?> value, String otherwise) {
 		return (value != null) ? value.name().toLowerCase(Locale.ROOT).replace('_', '-') : otherwise;
+	}
+
+	private record Call(OperationKind kind, @Nullable PrimitiveType type, @Nullable OperationOutcome outcome) {
+
+		KeyValues tags() {
+			return KeyValues.of(KeyValue.of(LowCardinalityKeyNames.KIND, value(this.kind, "")),
+					KeyValue.of(LowCardinalityKeyNames.TYPE, value(this.type, "cluster")),
+					KeyValue.of(LowCardinalityKeyNames.OUTCOME, value(this.outcome, KeyValue.NONE_VALUE)));
+		}
+
 	}
 
 }

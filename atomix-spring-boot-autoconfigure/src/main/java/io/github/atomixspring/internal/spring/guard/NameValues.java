@@ -87,8 +87,8 @@ final class NameValues implements TypeConverter {
 	 * @throws UnusableValueException if it has none that is stable
 	 */
 	static String print(Object value) {
-		if (value instanceof String text) {
-			return text;
+		if (value instanceof String || value instanceof Long || value instanceof Integer) {
+			return value.toString();
 		}
 		if (!hasText(value.getClass())) {
 			throw new UnusableValueException(NameProblem.NO_TEXT, value.getClass());
