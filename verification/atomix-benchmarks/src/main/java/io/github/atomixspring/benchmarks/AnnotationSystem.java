@@ -49,6 +49,8 @@ import org.springframework.context.ApplicationContext;
  */
 final class AnnotationSystem extends MethodSystem {
 
+	static final String CAFFEINE_SPEC = "spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=1d";
+
 	private final Application methods;
 
 	private final AtomixReplica atomix;
@@ -102,8 +104,7 @@ final class AnnotationSystem extends MethodSystem {
 	// Auto-configuration gives a context only one kind of cache.
 	static <T> T withLocalCaches(Class<T> bean, AtomixReplica atomix) {
 		ApplicationContext context = new SpringApplicationBuilder(LocalCaches.class, bean).web(WebApplicationType.NONE)
-			.properties("atomix.cache.local.enabled=true", "spring.cache.type=caffeine",
-					"spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=1d")
+			.properties("atomix.cache.local.enabled=true", "spring.cache.type=caffeine", CAFFEINE_SPEC)
 			.initializers((created) -> created.getBeanFactory().registerSingleton("atomix", atomix))
 			.registerShutdownHook(false)
 			.run();

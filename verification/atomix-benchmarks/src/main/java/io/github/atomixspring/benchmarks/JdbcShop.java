@@ -65,7 +65,7 @@ final class JdbcShop extends Shop {
 		this.context = application
 			.initializers((GenericApplicationContext created) -> created.registerBean(DefaultLockRepository.class,
 					() -> new DefaultLockRepository(created.getBean(DataSource.class))))
-			.properties("spring.cache.type=caffeine")
+			.properties("spring.cache.type=caffeine", AnnotationSystem.CAFFEINE_SPEC)
 			.run();
 		this.accounts = this.context.getBean(Accounts.class);
 		this.orders = Tasks.oneTime("orders", Article.class).execute((order, run) -> {

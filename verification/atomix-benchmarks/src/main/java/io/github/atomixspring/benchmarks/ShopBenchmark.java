@@ -19,6 +19,7 @@ package io.github.atomixspring.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,6 +50,8 @@ public final class ShopBenchmark {
 			"-Datomix.persistence.enabled=true", "-Datomix.work.start=ready");
 
 	private static final List<Integer> THREADS = List.of(32, 1);
+
+	private static final Duration FIRST_CALLS = Duration.ofSeconds(1);
 
 	private final List<ShopCluster> clusters = new CopyOnWriteArrayList<>();
 
@@ -102,6 +105,12 @@ public final class ShopBenchmark {
 	private void run(Network network) throws IOException {
 		System.out.println("\n| Work | Condition | Threads | Peer | Calls a second: peer / ours | Ours over the peer "
 				+ "| The release over the peer | CPU µs a call: peer / ours |\n|" + "---|".repeat(8));
+		for (Use use : this.options.uses()) {
+			for (ShopCluster cluster : contenders(use)) {
+				// The very first calls would only measure the loading of classes.
+				cluster.run(use, THREADS.get(0), FIRST_CALLS);
+			}
+		}
 		measure("young");
 		for (Use use : this.options.uses()) {
 			for (ShopCluster cluster : contenders(use)) {

@@ -40,7 +40,7 @@ final class ShopCluster implements AutoCloseable {
 
 	private static final Duration POLL = Duration.ofMillis(10);
 
-	private static final Duration WARM_UP_TURN = Duration.ofSeconds(2);
+	private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
 
 	private final List<Server> servers = new CopyOnWriteArrayList<>();
 
@@ -102,7 +102,7 @@ final class ShopCluster implements AutoCloseable {
 	 * @return whether they have little left
 	 */
 	boolean warmUp(Use use, int threads, Duration limit) throws IOException {
-		for (Duration spent = Duration.ZERO; spent.compareTo(limit) < 0; spent = spent.plus(WARM_UP_TURN)) {
+		for (long begun = System.nanoTime(); System.nanoTime() - begun < limit.toNanos();) {
 			Duration before = compilerTime();
 			Sample sample = run(use, threads, WARM_UP_TURN);
 			if (compilerTime().minus(before).multipliedBy(10).compareTo(sample.processorTime()) < 0) {
