@@ -56,7 +56,9 @@ final class RedisServer extends Server {
 	private void start(Path directory, int port, String readyText, List<String> options) throws IOException {
 		Stream<String> command = Stream.of(this.program.toString(), "--bind", Topology.HOST, "--port",
 				Integer.toString(port), "--dir", directory.toString(), "--appendonly", "yes", "--appendfsync",
-				this.replicated ? "everysec" : "always", "--save", "");
+				this.replicated ? "everysec" : "always", "--save", "",
+				// By default, Redis drops a subscriber that is 32 MB behind.
+				"--client-output-buffer-limit", "pubsub 0 0 0");
 		run(Stream.concat(command, options.stream()).toList(), directory.resolve("redis.log"), readyText);
 	}
 

@@ -40,6 +40,8 @@ final class ShopCluster implements AutoCloseable {
 
 	private static final Duration POLL = Duration.ofMillis(10);
 
+	private static final Duration PATIENCE = Duration.ofSeconds(5);
+
 	private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
 
 	private final List<Server> servers = new CopyOnWriteArrayList<>();
@@ -145,21 +147,29 @@ final class ShopCluster implements AutoCloseable {
 		if (result.errors() > 0) {
 			throw new IOException(use + " has failed with " + this.name + ": " + result.problem());
 		}
-		Duration rest = awaitDeliveries(result.latencies().getTotalCount() * use.deliveries());
-		return new Sample(new StepResult(result.latencies(), result.elapsed().plus(rest), 0, 0, null),
+		long ended = System.nanoTime();
+		long expected = result.latencies().getTotalCount() * use.deliveries();
+		Arrivals arrivals = (expected > 0) ? awaitDeliveries(use, expected) : new Arrivals(1, ended);
+		// A message that is lost does not count.
+		long nanos = Math.round((result.elapsed().toNanos() + arrivals.last() - ended) / arrivals.share());
+		return new Sample(new StepResult(result.latencies(), Duration.ofNanos(nanos), 0, 0, null),
 				processorTime().minus(before));
 	}
 
-	private Duration awaitDeliveries(long more) throws IOException {
-		long begun = System.nanoTime();
-		this.deliveries += more;
-		while (more > 0 && countDeliveries() < this.deliveries) {
-			if (System.nanoTime() - begun > Polling.LIMIT.toNanos()) {
-				throw new IOException("Not all tasks or messages have arrived with " + this.name);
-			}
+	private Arrivals awaitDeliveries(Use use, long expected) throws IOException {
+		long before = this.deliveries;
+		long last = System.nanoTime();
+		while (this.deliveries - before < expected && System.nanoTime() - last < PATIENCE.toNanos()) {
+			long count = countDeliveries();
+			last = (count > this.deliveries) ? System.nanoTime() : last;
+			this.deliveries = count;
 			Polling.sleep(POLL);
 		}
-		return Duration.ofNanos(System.nanoTime() - begun);
+		long arrived = this.deliveries - before;
+		if (arrived != expected) {
+			System.err.printf("%d of %d deliveries of %s have arrived with %s%n", arrived, expected, use, this.name);
+		}
+		return new Arrivals(Math.min(1, (double) arrived / expected), last);
 	}
 
 	private long countDeliveries() throws IOException {
@@ -186,6 +196,15 @@ final class ShopCluster implements AutoCloseable {
 	public void close() {
 		this.workers.parallelStream().forEach(Worker::close);
 		this.servers.forEach(Server::close);
+	}
+
+	/**
+	 * What has become of the tasks or messages of a turn.
+	 *
+	 * @param share the part of them that has arrived
+	 * @param last when the last one did
+	 */
+	private record Arrivals(double share, long last) {
 	}
 
 }

@@ -45,7 +45,7 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			  --uses=A,B,...         some of: %s
 			  --rounds=N             the rounds of each condition (default 3)
 			  --turn-millis=N        the length of a turn (default 600)
-			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 30)
+			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 15)
 			  --round-trip-micros=N  that of the last condition (default 1000); needs root unless 0
 			  --jpa                  update entities, instead of rows by JDBC
 			  --release=JAR          also measure this atomix-core, with the jars of the starter beside it
@@ -65,7 +65,7 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			.toList();
 		return new ShopOptions((uses.isEmpty()) ? List.of(Use.values()) : uses, number(line, "rounds", 3),
 				Duration.ofMillis(number(line, "turn-millis", 600)),
-				Duration.ofSeconds(number(line, "warm-up-seconds", 30)),
+				Duration.ofSeconds(number(line, "warm-up-seconds", 15)),
 				Duration.of(number(line, "round-trip-micros", 1000), ChronoUnit.MICROS), line.containsOption("jpa"),
 				values(line, "release").stream().map(Path::of).map(SystemSpec::requireCore).findFirst().orElse(null),
 				values(line, "jvm-option"));
