@@ -43,8 +43,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockChain {
 
-	/** Each lock that is not free wastes the commands for those after it. */
-	private static final int MAX_LENGTH = 256;
+	/**
+	 * Each lock that is not free wastes the commands for those after it, and all count
+	 * toward the limit on waiting calls.
+	 */
+	private static final int MAX_LENGTH = 32;
 
 	private final DistributedLock first;
 
@@ -96,7 +99,8 @@ public final class LockChain {
 		int entered = 0;
 		try {
 			while (entered < waits.size() && this.locks.get(entered).enter(await(entered, waits.get(entered)))) {
-				acquired.accept(this.locks.get(entered++));
+				acquired.accept(this.locks.get(entered));
+				entered++;
 			}
 		}
 		finally {

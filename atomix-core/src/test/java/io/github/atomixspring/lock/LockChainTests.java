@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link LockChain}.
@@ -97,6 +98,15 @@ class LockChainTests {
 	void lockAfterALostAnswerIsGivenBack() throws Exception {
 		this.session.loseAnswer(LockMessages.AcquireNext.class);
 		assertThat(acquire(this.locks)).containsExactly(this.locks.get(0));
+		assertThat(this.others.subList(1, 3)).noneMatch(DistributedLock::isLocked);
+	}
+
+	@Test
+	void locksAfterOneThatTheCallerRefusesAreGivenBack() {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> new LockChain(this.locks, Duration.ZERO, null).tryLock((lock) -> {
+				throw new IllegalStateException("lost");
+			}));
 		assertThat(this.others.subList(1, 3)).noneMatch(DistributedLock::isLocked);
 	}
 
