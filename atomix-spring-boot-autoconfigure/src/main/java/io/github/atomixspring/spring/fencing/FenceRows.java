@@ -89,11 +89,12 @@ final class FenceRows {
 				return raise(connection, marks, seconds, rows);
 			}
 		};
+		String awaited = rows.get(0).key() + ((rows.size() > 1) ? " and " + (rows.size() - 1) + " more" : "");
 		// A task is not postponed for the row of an election, because all other tasks of
 		// its listener need that row too.
-		return onRow(connection, timeout, first, () -> OldSnapshots
-			.withoutSnapshot(connection, () -> (first.isElection()) ? statements.apply(timeout)
-					: this.database.awaitRow(rows.get(0).key(), Fence.LOCK.equals(first.kind()), timeout, statements)));
+		return onRow(connection, timeout, first,
+				() -> OldSnapshots.withoutSnapshot(connection, () -> (first.isElection()) ? statements.apply(timeout)
+						: this.database.awaitRow(awaited, Fence.LOCK.equals(first.kind()), timeout, statements)));
 	}
 
 	/**

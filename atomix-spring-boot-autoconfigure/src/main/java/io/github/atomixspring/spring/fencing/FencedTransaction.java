@@ -208,7 +208,9 @@ final class FencedTransaction {
 			this.database.show(lent);
 		}
 		if (!own.isEmpty()) {
-			take(own, checked);
+			// A failure must leave it known which rows are locked.
+			(this.database.takesAllOrNone() ? List.of(own) : own.stream().map(List::of).toList())
+				.forEach((part) -> take(part, checked));
 		}
 	}
 
@@ -363,6 +365,11 @@ final class FencedTransaction {
 		 * @return the tokens of the rows, in the same order
 		 */
 		List<Long> take(List<Fence> fences, boolean checked);
+
+		/**
+		 * Returns whether one statement takes several rows.
+		 */
+		boolean takesAllOrNone();
 
 		/**
 		 * Lets the next holders end the transaction, which cannot commit without the

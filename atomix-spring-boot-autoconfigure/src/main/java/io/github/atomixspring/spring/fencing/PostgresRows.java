@@ -26,6 +26,7 @@ import java.util.Map;
 
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.spring.jdbc.DriverProperty;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,8 @@ final class PostgresRows {
 
 	private final String take;
 
-	private volatile boolean refused;
+	/** Whether both statements can be sent at once, or null before the first use. */
+	private volatile @Nullable Boolean together;
 
 	PostgresRows(FenceDatabase database) {
 		this.database = database;
@@ -99,7 +101,8 @@ final class PostgresRows {
 		List<Object> rows = List.of(tokens.keySet().toArray(String[]::new),
 				tokens.values().stream().mapToLong(Long::longValue).toArray());
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
-		Answer answer = (this.refused) ? null : sendTogether(runner, timeout, prelude, values(first, election, rows));
+		Answer answer = (canSendTogether(connection))
+				? sendTogether(runner, timeout, prelude, values(first, election, rows)) : null;
 		if (answer == null) {
 			// A firewall may also refuse a setting in a condition.
 			boolean shared = election || connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
@@ -108,7 +111,7 @@ final class PostgresRows {
 							(query) -> searchPathIn(query.executeQuery())),
 					runner.run(takeSql(""), timeout, values(List.of(), shared, rows),
 							(query) -> tokensIn(query.executeQuery())));
-			this.refused = true;
+			this.together = false;
 		}
 		String path = answer.searchPath();
 		if (path != null) {
@@ -116,6 +119,16 @@ final class PostgresRows {
 					List.of(path.substring(0, Math.max(0, path.length() - standIn.length() - 1))), null);
 		}
 		return answer.tokens();
+	}
+
+	// With prepareThreshold=-1, the table would be looked for before the path is set.
+	private boolean canSendTogether(Connection connection) throws SQLException {
+		Boolean known = this.together;
+		if (known == null) {
+			known = !Boolean.TRUE.equals(DriverProperty.POSTGRES_FORCE_BINARY.of(connection));
+			this.together = known;
+		}
+		return known;
 	}
 
 	private static List<Object> values(List<Object> ofPrelude, boolean shared, List<Object> rows) {

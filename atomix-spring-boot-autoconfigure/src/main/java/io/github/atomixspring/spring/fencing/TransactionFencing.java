@@ -197,6 +197,11 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
+		public boolean takesAllOrNone() {
+			return this.table.dialect() == FenceDialect.POSTGRESQL;
+		}
+
+		@Override
 		public void show(List<Fence> fences) {
 			fences.forEach((fence) -> this.marks.show(this.table.rows().rowOf(fence).claim()));
 			this.table.rows().show(holder().getConnection(), this.marks, timeout(), fences.get(0));

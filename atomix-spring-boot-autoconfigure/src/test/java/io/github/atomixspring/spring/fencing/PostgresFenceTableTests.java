@@ -88,9 +88,10 @@ class PostgresFenceTableTests extends FenceTableTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "jdbc:wrap-jdbc:filters=wall:" })
-	void tenantWithoutATableIsFencedInTheDefaultOneAndKeepsItsSearchPath(String firewall) {
-		DataSource source = new DriverManagerDataSource(firewall + this.pool.getJdbcUrl());
+	@ValueSource(strings = { "%s", "jdbc:wrap-jdbc:filters=wall:%s", "%s&prepareThreshold=-1",
+			"%s&preferQueryMode=simple", "%s&autosave=always" })
+	void tenantWithoutATableIsFencedInTheDefaultOneAndKeepsItsSearchPath(String url) {
+		DataSource source = new DriverManagerDataSource(url.formatted(this.pool.getJdbcUrl()));
 		JdbcTemplate tenant = new JdbcTemplate(source);
 		JdbcTransactionManager manager = new JdbcTransactionManager(source);
 		FenceTable table = new FenceTable(source, "ATOMIX_FENCE", "test", () -> false);

@@ -24,19 +24,13 @@ import java.sql.Statement;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.util.ClassUtils;
 
 /**
  * Tells what the transaction of a connection without auto-commit has done so far, with
  * the rights of an ordinary user.
  */
 public final class TransactionProgress {
-
-	private static final String POSTGRES_CONNECTION = "org.postgresql.core.BaseConnection";
-
-	private static final String H2_CONNECTION = "org.h2.jdbc.JdbcConnection";
 
 	private static final int MYSQL_TRANSACTION_IN_PROGRESS = 1568;
 
@@ -86,11 +80,11 @@ public final class TransactionProgress {
 			case MARIADB -> ask("SELECT @@in_transaction");
 			// Any query would begin it, so only the driver can tell.
 			case POSTGRESQL -> {
-				Object state = askDriver(POSTGRES_CONNECTION, "transactionState");
+				Object state = DriverProperty.POSTGRES_TRANSACTION_STATE.of(this.connection);
 				yield (state != null) ? !state.toString().equals("IDLE") : null;
 			}
 			case H2 -> {
-				Object session = askDriver(H2_CONNECTION, "session");
+				Object session = DriverProperty.H2_SESSION.of(this.connection);
 				DirectFieldAccessor fields = (session != null) ? new DirectFieldAccessor(session) : null;
 				// The session of a remote database has no such field.
 				yield (fields != null && fields.isReadableProperty("transaction"))
@@ -125,13 +119,6 @@ public final class TransactionProgress {
 				ResultSet result = statement.executeQuery(query)) {
 			return !result.next() || result.getBoolean(1);
 		}
-	}
-
-	private @Nullable Object askDriver(String typeName, String property) throws SQLException {
-		ClassLoader loader = getClass().getClassLoader();
-		Class<?> type = ClassUtils.isPresent(typeName, loader) ? ClassUtils.resolveClassName(typeName, loader) : null;
-		return (type != null && this.connection.isWrapperFor(type))
-				? new BeanWrapperImpl(this.connection.unwrap(type)).getPropertyValue(property) : null;
 	}
 
 }
