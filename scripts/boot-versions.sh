@@ -1,13 +1,13 @@
 # shellcheck shell=bash disable=SC2034
 # Sourced by the scripts that check the compiled classes under other versions of Spring Boot, in the
-# root of the project. Sets 'versions' to their arguments, or else to the oldest and the newest one.
+# root of the project. Sets 'versions' to their arguments, or else to the oldest one.
 
 property() {
 	sed -n "s:.*<$1>\(.*\)</.*:\1:p" pom.xml
 }
 
 oldest=$(property spring-boot.oldest-version)
-[ $# -gt 0 ] || set -- "$oldest" "$(property spring-boot.newest-version)"
+[ $# -gt 0 ] || set -- "$oldest"
 versions=("$@")
 
 # Runs Maven with the libraries of a version of Spring Boot. It compiles nothing, since the compiler

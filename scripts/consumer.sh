@@ -103,7 +103,7 @@ done
 start --atomix.node.address="$address" --atomix.raft.allow-untested-ratis=true
 expect "$versions"
 
-for other in "$(property spring-boot.oldest-version)" "$(property spring-boot.newest-version)"; do
+for other in "$(property spring-boot.oldest-version)" "$boot"; do
 	echo "An application with a database under Spring Boot $other, and its restart:"
 	build -Pshop -Dother-boot.version="$other"
 	order="Order[customer=anna, status=PAID]"

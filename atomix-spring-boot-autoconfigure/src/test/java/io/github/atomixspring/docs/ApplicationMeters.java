@@ -97,7 +97,8 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 				Map<String, Meter.Id> byName = new TreeMap<>();
 				registry.forEachMeter((meter) -> byName.put(meter.getId().getName(), meter.getId()));
 				// An alert also uses a meter that Spring Boot makes of an observation.
-				observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(registry));
+				observations.observationConfig()
+					.observationHandler(DefaultMeterObservationHandler.builder(registry).build());
 				context.getBean(Atomix.class).taskQueue("mails", String.class).submit("mail");
 				await().until(() -> registry.find("atomix.task.process").timer() != null);
 				result.set(new ApplicationMeters(byName, registry.scrape()));

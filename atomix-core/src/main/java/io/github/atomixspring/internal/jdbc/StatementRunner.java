@@ -52,8 +52,8 @@ public record StatementRunner(Connection connection, StatementIsolation isolatio
 	/**
 	 * Prepares a statement, which the given function executes.
 	 */
-	public <T extends @Nullable Object> T run(String sql, int timeout, List<?> values,
-			SqlFunction<PreparedStatement, T> execution) throws SQLException {
+	public <T> T run(String sql, int timeout, List<?> values, SqlFunction<PreparedStatement, T> execution)
+			throws SQLException {
 		return this.isolation.run(this.connection, sql, (text) -> {
 			try (PreparedStatement statement = this.connection.prepareStatement(text)) {
 				for (int i = 0; i < values.size(); i++) {

@@ -37,7 +37,7 @@ public final class DaemonThreads {
 		return (task) -> {
 			Thread thread = new Thread(null, task, name, 0, false);
 			thread.setDaemon(true);
-			// Since Java 19, such a thread would not inherit the class loader either.
+			// Such a thread would not inherit the class loader either.
 			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
 			return thread;
 		};

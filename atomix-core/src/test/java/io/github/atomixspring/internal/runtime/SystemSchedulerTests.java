@@ -74,7 +74,7 @@ class SystemSchedulerTests {
 	@Test
 	void timeoutsThatAreCanceledDoNotWakeTheTimer() {
 		CompletableFuture<Long> timer = new CompletableFuture<>();
-		this.scheduler.schedule(0, () -> timer.complete(Thread.currentThread().getId()));
+		this.scheduler.schedule(0, () -> timer.complete(Thread.currentThread().threadId()));
 		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 		long id = timer.join();
 		for (int i = 0; i < 200; i++) {

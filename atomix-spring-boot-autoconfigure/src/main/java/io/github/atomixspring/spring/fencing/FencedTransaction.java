@@ -132,9 +132,10 @@ final class FencedTransaction {
 		if (!this.connected) {
 			this.connected = true;
 			for (boolean checked : List.of(true, false)) {
-				enter(this.deferred.keySet()
+				enter(this.deferred.entrySet()
 					.stream()
-					.filter((fence) -> this.deferred.get(fence).equals(checked))
+					.filter((entry) -> entry.getValue() == checked)
+					.map(Map.Entry::getKey)
 					.toList(), checked);
 			}
 		}

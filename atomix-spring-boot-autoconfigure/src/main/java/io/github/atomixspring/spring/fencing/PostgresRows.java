@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
@@ -106,11 +107,10 @@ final class PostgresRows {
 		if (answer == null) {
 			// A firewall may also refuse a setting in a condition.
 			boolean shared = election || connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
-			answer = new Answer(
-					runner.<@Nullable String>run(prelude, timeout, first,
-							(query) -> searchPathIn(query.executeQuery())),
-					runner.run(takeSql(""), timeout, values(List.of(), shared, rows),
-							(query) -> tokensIn(query.executeQuery())));
+			Optional<String> changed = runner.run(prelude, timeout, first,
+					(query) -> Optional.ofNullable(searchPathIn(query.executeQuery())));
+			answer = new Answer(changed.orElse(null), runner.run(takeSql(""), timeout, values(List.of(), shared, rows),
+					(query) -> tokensIn(query.executeQuery())));
 			this.together = false;
 		}
 		String path = answer.searchPath();

@@ -34,8 +34,6 @@ import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -49,7 +47,6 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests with virtual threads, which Java has since 21.
  */
-@EnabledForJreRange(min = JRE.JAVA_21)
 class VirtualThreadsTests {
 
 	@TempDir

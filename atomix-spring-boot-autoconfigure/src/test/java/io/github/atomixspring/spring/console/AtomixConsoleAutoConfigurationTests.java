@@ -483,7 +483,7 @@ class AtomixConsoleAutoConfigurationTests {
 
 		@Bean
 		ForwardedHeaderFilter forwardedHeaderFilter() {
-			return new ForwardedHeaderFilter();
+			return new ForwardedHeaderFilter(false);
 		}
 
 	}
@@ -492,7 +492,7 @@ class AtomixConsoleAutoConfigurationTests {
 
 		@Bean
 		ForwardedHeaderTransformer forwardedHeaderTransformer() {
-			return new ForwardedHeaderTransformer();
+			return new ForwardedHeaderTransformer(false);
 		}
 
 	}

@@ -34,8 +34,6 @@ import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -197,7 +195,6 @@ class ListenerLifecycleTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void listenersRunOnVirtualThreads() {
 		cluster.contextRunner()
 			.withPropertyValues("spring.threads.virtual.enabled=true")

@@ -47,8 +47,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -408,7 +406,6 @@ class JobsFromCodeTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void runsUseVirtualThreadsIfTheApplicationDoes() {
 		ClusterJobs jobs = start(0, List.of("spring.threads.virtual.enabled=true"));
 		jobs.register("virtual", DAILY, (run) -> this.calls.list().add(Thread.currentThread().toString()));

@@ -75,7 +75,7 @@ public final class FailedLogs {
 				.map(FailedLogs::ownerOfAwaitedLock)
 				.toList();
 			all.stream()
-				.filter((thread) -> owners.contains(thread.getId())
+				.filter((thread) -> owners.contains(thread.threadId())
 						&& RaftThreads.isIn(thread.getStackTrace(), WORKER, "addIOTask"))
 				.forEach(Thread::interrupt);
 			worker.join(1);
@@ -83,7 +83,7 @@ public final class FailedLogs {
 	}
 
 	private static long ownerOfAwaitedLock(Thread thread) {
-		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
 		return (info != null) ? info.getLockOwnerId() : -1;
 	}
 

@@ -149,7 +149,7 @@ final class ConnectionWatchdog {
 	// The locks of the drivers are unfair. The end of a statement wakes the probe, but on
 	// a busy CPU, the next statement takes the lock first, and the probe waits again.
 	private boolean wasOvertaken(Thread waiting) {
-		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.getId());
+		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.threadId());
 		if (info == null || info.getWaitedCount() <= this.probeWaits) {
 			return false;
 		}

@@ -39,8 +39,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
@@ -255,13 +253,11 @@ class BlockedStatementTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void statementOfAVirtualThreadIsCanceled() {
 		assertCanceled(new VirtualThreadTaskExecutor(), this::update);
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void virtualThreadIsInterruptedOnlyAfterAStatementWithoutATransaction() throws SQLException {
 		CompletableFuture<Conclusion> conclusion = timeOutWhenBlocked(new VirtualThreadTaskExecutor(), () -> {
 			update();
