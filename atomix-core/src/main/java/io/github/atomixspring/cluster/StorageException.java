@@ -80,7 +80,8 @@ import org.jspecify.annotations.Nullable;
  * warning, and continues with a term number that is a billion higher than any it has
  * voted in. This may cause an election.</li>
  * <li>If {@code raft-meta.conf} is missing, outdated or damaged, it rebuilds the file
- * from {@code atomix.json} and the log.</li>
+ * from {@code atomix.json} and the log. While it cannot write the file, it fails and
+ * restarts.</li>
  * <li>If the checksum file of a snapshot is missing or damaged, it rewrites the file,
  * provided that the snapshot itself is intact.</li>
  * <li>It deletes unfinished snapshots and temporary files, or renames them to

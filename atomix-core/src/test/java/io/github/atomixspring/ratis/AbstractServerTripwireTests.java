@@ -103,9 +103,7 @@ abstract class AbstractServerTripwireTests {
 	@AfterEach
 	void close() throws Exception {
 		this.stateMachine.release.complete(null);
-		// The log worker would take a second to notice the close, and a log that could
-		// not be opened leaks its other thread.
-		threads("SegmentedRaftLogWorker").forEach(Thread::interrupt);
+		// A log that could not be opened leaks this thread.
 		threads("cacheEviction").forEach(Thread::interrupt);
 		if (this.server != null) {
 			this.server.close();

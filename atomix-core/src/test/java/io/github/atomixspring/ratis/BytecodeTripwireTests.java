@@ -35,12 +35,12 @@ class BytecodeTripwireTests {
 
 	@Test
 	void leadershipTransferThatFailsQuickly() throws IOException {
-		assertThat(MethodDigest.of("server.impl.TransferLeadership#start")).isEqualTo("a185276d");
+		assertThat(MethodDigest.of("server.impl.TransferLeadership#start")).isEqualTo("55533550");
 	}
 
 	@Test
 	void timeoutOfAnEarlierLeadershipTransfer() throws IOException {
-		assertThat(MethodDigest.of("server.impl.TransferLeadership#start")).isEqualTo("a185276d");
+		assertThat(MethodDigest.of("server.impl.TransferLeadership#start")).isEqualTo("55533550");
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class BytecodeTripwireTests {
 	void stepDownUnderTheMonitor() throws IOException {
 		assertThat(MethodDigest.of("server.impl.LeaderStateImpl#stepDown",
 				"server.impl.LeaderStateImpl$EventProcessor#run"))
-			.isEqualTo("eea08e3c");
+			.isEqualTo("c86b080e");
 	}
 
 	@Test
@@ -75,14 +75,14 @@ class BytecodeTripwireTests {
 		assertThat(MethodDigest.of("server.impl.LeaderStateImpl$EventProcessor#run",
 				"server.impl.LeaderStateImpl#onFollowerSuccessAppendEntries",
 				"server.impl.LeaderStateImpl#updateCommit"))
-			.isEqualTo("8941d859");
+			.isEqualTo("c75ef7a8");
 	}
 
 	@Test
 	void appendersAfterAFailedChange() throws IOException {
 		assertThat(MethodDigest.of("server.impl.LeaderStateImpl$ConfigurationStagingState#fail",
 				"server.impl.LeaderStateImpl#checkStaging"))
-			.isEqualTo("091ce702");
+			.isEqualTo("8f7c4770");
 	}
 
 	@Test
@@ -104,14 +104,14 @@ class BytecodeTripwireTests {
 	void receivedSnapshotWithoutFsync() throws IOException {
 		assertThat(MethodDigest.of("server.storage.SnapshotManager#appendSnapshot",
 				"server.storage.SnapshotManager#finalizeSnapshot", "server.storage.SnapshotManager#rename"))
-			.isEqualTo("1ed515a6");
+			.isEqualTo("70e5a5ca");
 	}
 
 	@Test
 	void metadataAfterAFailedWrite() throws IOException {
 		assertThat(MethodDigest.of("server.storage.RaftStorageMetadataFileImpl#atomicWrite",
 				"util.AtomicFileOutputStream#write", "util.AtomicFileOutputStream#close"))
-			.isEqualTo("b9630d99");
+			.isEqualTo("516f47e7");
 	}
 
 	@Test
@@ -133,12 +133,12 @@ class BytecodeTripwireTests {
 		assertThat(MethodDigest.of(
 				"server.raftlog.segmented.CacheInvalidationPolicy$CacheInvalidationPolicyDefault#evictImpl",
 				"server.raftlog.segmented.SegmentedRaftLog#checkAndEvictCache"))
-			.isEqualTo("aaa43737");
+			.isEqualTo("c6b0160b");
 	}
 
 	@Test
 	void interruptOfAnAppendingThread() throws IOException {
-		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#addIOTask")).isEqualTo("4ba4f096");
+		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#addIOTask")).isEqualTo("bf23c163");
 	}
 
 	@Test
@@ -159,26 +159,19 @@ class BytecodeTripwireTests {
 	void closeOfAFailedLog() throws IOException {
 		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#addIOTask",
 				"server.raftlog.segmented.SegmentedRaftLogWorker#run"))
-			.isEqualTo("5ae5d58e");
+			.isEqualTo("1e3701ae");
 	}
 
 	@Test
 	void closeDuringCacheEviction() throws IOException {
 		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLog#close",
 				"server.raftlog.segmented.SegmentedRaftLog#checkAndEvictCache", "util.AwaitToRun#close"))
-			.isEqualTo("e79c0762");
-	}
-
-	@Test
-	void closeOfAnIdleLogWorker() throws IOException {
-		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#close",
-				"server.raftlog.segmented.SegmentedRaftLogWorker#run"))
-			.isEqualTo("bb812fdc");
+			.isEqualTo("1ffa21c6");
 	}
 
 	@Test
 	void classLoaderOfTheFirstCaller() throws IOException {
-		assertThat(MethodDigest.of("util.ReflectionUtils$Classes#<clinit>")).isEqualTo("e7ceac8d");
+		assertThat(MethodDigest.of("util.ReflectionUtils$Classes#<clinit>")).isEqualTo("38ff61dc");
 	}
 
 	@Test

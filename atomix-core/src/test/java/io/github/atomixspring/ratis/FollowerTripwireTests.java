@@ -206,6 +206,18 @@ class FollowerTripwireTests extends AbstractServerTripwireTests {
 	}
 
 	@Test
+	void adoptsTheConfigurationOfASnapshotAlthoughItFailsToStoreIt() throws Exception {
+		start(A, B, C);
+		Files.createDirectory(this.directory.resolve("current/raft-meta.conf.tmp"));
+		assertThatException()
+			.isThrownBy(() -> install(snapshot(5).setLastRaftConfigurationLogEntryProto(entry(4, voters(A, B, D)))))
+			.isInstanceOf(IOException.class)
+			.withMessageContaining("raft-meta.conf");
+		assertThat(this.division.getRaftConf().getCurrentPeers()).containsExactlyInAnyOrder(A, B, D);
+		assertThat(log().getLastCommittedIndex()).isEqualTo(5);
+	}
+
+	@Test
 	void snapshotDropsTheQueuedTasksOfTheLog() throws Exception {
 		start(A, B, C);
 		this.stateMachine.holdFlushes();

@@ -59,6 +59,19 @@ class StorageTripwireTests extends AbstractServerTripwireTests {
 	}
 
 	@Test
+	void remembersThePeersOfAnEarlierStart() throws IOException {
+		Files.write(createLogDirectory().resolve("raft-meta.bootstrap"), voters(A, B, C).build().toByteArray());
+		start();
+		assertThat(this.division.getRaftConf().getCurrentPeers()).containsExactlyInAnyOrder(A, B, C);
+	}
+
+	@Test
+	void refusesAnEmptyConfigurationFile() throws IOException {
+		Files.createFile(createLogDirectory().resolve("raft-meta.conf"));
+		assertThatException().isThrownBy(() -> start(A, B, C)).withStackTraceContaining("readRaftConfiguration");
+	}
+
+	@Test
 	void opensALogThatBeginsAfterItsSnapshot() throws IOException {
 		writeSnapshot(2);
 		writeSegment("log_6-7", 6, 7);
@@ -150,11 +163,28 @@ class StorageTripwireTests extends AbstractServerTripwireTests {
 	}
 
 	@Test
-	void retentionKeepsAllSnapshotsWithoutMd5Files() throws IOException {
+	void retentionKeepsAllNewerSnapshotsWithoutMd5Files() throws IOException {
 		start(A, B, C);
-		for (int index = 1; index <= 3; index++) {
+		writeSnapshot(1);
+		for (int index = 2; index <= 4; index++) {
 			Files.delete(Path.of(writeSnapshot(index) + ".md5"));
 		}
+		retainOneSnapshot();
+		assertThat(this.directory.resolve("sm").toFile().list()).hasSize(5);
+	}
+
+	@Test
+	void retentionDeletesTheLatestSnapshotForAnUnfinishedOne() throws IOException {
+		Path latest = writeSnapshot(1);
+		start(A, B, C);
+		Files.delete(Path.of(latest + ".md5"));
+		Files.createFile(latest.resolveSibling("snapshot.1_2"));
+		retainOneSnapshot();
+		assertThat(this.stateMachine.getLatestSnapshot().getIndex()).isEqualTo(1);
+		assertThat(latest).doesNotExist();
+	}
+
+	private void retainOneSnapshot() throws IOException {
 		this.stateMachine.storage.cleanupOldSnapshots(new SnapshotRetentionPolicy() {
 
 			@Override
@@ -163,7 +193,6 @@ class StorageTripwireTests extends AbstractServerTripwireTests {
 			}
 
 		});
-		assertThat(this.directory.resolve("sm").toFile().list()).hasSize(3);
 	}
 
 	@Test

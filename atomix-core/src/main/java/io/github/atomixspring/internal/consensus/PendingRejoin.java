@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Ratis cannot safely change the role of a peer. If the leader changes during the joint
  * configuration, each new leader finds the same peer among both the voters and the
- * listeners, and fails to start. Needed up to Ratis 3.3.0.
+ * listeners, and fails to start. Needed up to Ratis 3.3.1.
  */
 public final class PendingRejoin {
 

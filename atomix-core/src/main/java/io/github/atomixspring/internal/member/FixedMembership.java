@@ -216,7 +216,7 @@ final class FixedMembership implements Membership {
 		List<PeerInfo> initial = metadata.peers().stream().map(this.context.memberList()::current).toList();
 		if (metadata.phase() == NodeMetadata.Phase.JOINING && self.listener() && metadata.role() != JoinRole.VOTER) {
 			// Started without any peers, a listener would have the role of a follower
-			// until its next restart. Needed up to Ratis 3.3.0.
+			// until its next restart. Needed up to Ratis 3.3.1.
 			initial = List.of(new PeerInfo(metadata.peer(), self.address(), true));
 		}
 		return new RaftGroups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), initial);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects a division that exchanges heartbeats but makes no progress: its election, flush
  * index, commit index or a follower's match index stands still. Ratis itself only checks
- * heartbeats. Needed up to Ratis 3.3.0.
+ * heartbeats. Needed up to Ratis 3.3.1.
  * <p>
  * Only time that the caller has observed counts, so a process that was paused suspects
  * nobody. Not thread-safe.

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Returns the leader that a division knows. A voter forgets a silent leader when it
  * becomes a candidate, but a Ratis listener never does, so this class applies the same
- * timeout to listeners. Needed up to Ratis 3.3.0.
+ * timeout to listeners. Needed up to Ratis 3.3.1.
  */
 final class KnownLeader {
 

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * all other changes and leadership transfers. This class then makes it check its timeout.
  * Second, after a failed change it may have stopped replicating to an existing peer. This
  * class then makes it step down, and the next leader starts afresh. Needed up to Ratis
- * 3.3.0.
+ * 3.3.1.
  */
 final class PeerChange {
 
@@ -100,7 +100,7 @@ final class PeerChange {
 		}
 		// Continue on another thread. Ratis completes the future under its monitor and
 		// before it has cleared the pending change, so the next change could not start
-		// there. Needed up to Ratis 3.3.0.
+		// there. Needed up to Ratis 3.3.1.
 		return change
 			.handleAsync((done, failure) -> (failure != null) ? failed(AtomixException.unwrap(failure))
 					: CompletableFuture.<Void>completedFuture(null))

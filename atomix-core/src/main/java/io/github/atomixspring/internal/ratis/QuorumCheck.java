@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * and the leader are that majority.
  * <p>
  * It replaces Ratis's ReadIndex, which reuses one confirmation for as long as the commit
- * index stays the same, and so can serve stale reads. Needed up to Ratis 3.3.0.
+ * index stays the same, and so can serve stale reads. Needed up to Ratis 3.3.1.
  */
 class QuorumCheck implements LeadershipCheck {
 

@@ -30,7 +30,7 @@ import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Records the term of a granted vote in a {@link TermWatermark} before the reply is sent,
- * so that {@link TermRecovery} can choose a safe term later. Needed up to Ratis 3.3.0.
+ * so that {@link TermRecovery} can choose a safe term later. Needed up to Ratis 3.3.1.
  */
 public final class VoteGuard implements VoteRecorder {
 

@@ -41,7 +41,7 @@ public final class RatisVersionCheck {
 	 */
 	public static final String PROPERTY = "atomix.raft.allow-untested-ratis";
 
-	private static final String VERSION = "3.3.0";
+	private static final String VERSION = "3.3.1";
 
 	static final List<Jar> JARS = List.of(new Jar("ratis-client", VERSION, "client/RaftClient"),
 			new Jar("ratis-common", VERSION, "protocol/RaftPeer"),

@@ -28,7 +28,7 @@ import io.github.atomixspring.cluster.StorageException;
  * A lower bound of a member's last log index, kept in a file beside the log. Ratis opens
  * a log that has lost its tail, or all of its entries, as if it were complete, so a voter
  * could forget entries that it has acknowledged. Comparing the log with this watermark
- * detects that. Not thread-safe. Needed up to Ratis 3.3.0.
+ * detects that. Not thread-safe. Needed up to Ratis 3.3.1.
  */
 public final class CommitWatermark {
 

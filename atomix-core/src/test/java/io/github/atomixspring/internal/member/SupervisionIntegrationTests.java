@@ -104,6 +104,30 @@ class SupervisionIntegrationTests {
 	}
 
 	@Test
+	void aConfigurationThatCannotBeWrittenIsHealedWithItsDisk() throws Exception {
+		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
+			cluster.awaitLeader();
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
+			RaftServer.Division division = TestMembers.division(cluster.member("n1"));
+			Path current = division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+			Path obstacle = Files.createDirectory(current.resolve("raft-meta.conf.tmp"));
+			// As a full disk leaves it.
+			Files.write(current.resolve("raft-meta.conf"), new byte[0]);
+			division.close();
+			Awaitility.await()
+				.atMost(TestCluster.TIMEOUT)
+				.until(() -> log.lines().stream().anyMatch((line) -> line.contains("caught a Throwable")));
+			Files.delete(obstacle);
+			Awaitility.await()
+				.atMost(TestCluster.TIMEOUT)
+				.until(() -> current.resolve("raft-meta.conf").toFile().length() > 0);
+			cluster.awaitState("n1", NodeState.RUNNING);
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b"));
+		}
+	}
+
+	@Test
 	void aClosedDivisionIsRebuilt() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();

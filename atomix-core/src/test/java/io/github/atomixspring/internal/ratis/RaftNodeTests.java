@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.server.PortServices;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.ratis.log.RatisPeers;
 import io.github.atomixspring.internal.ratis.patch.RaftThreads;
 import io.github.atomixspring.internal.ratis.replication.VoteRecorder;
 import io.github.atomixspring.metrics.RaftMetric;
@@ -51,6 +52,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
@@ -60,6 +62,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -73,6 +77,14 @@ class RaftNodeTests {
 	private static final PortServices NO_SERVICES = new PortServices(List.of(), mock(CallHandler.class), null);
 
 	private static final NodeClient NO_PEERS = mock(NodeClient.class);
+
+	private static final String ADDRESS = "127.0.0.1:" + FreePorts.find(1).get(0);
+
+	/**
+	 * The server is only a listener among these, so it never campaigns.
+	 */
+	private static final List<PeerInfo> PEERS = List.of(new PeerInfo("b@1", ADDRESS),
+			new PeerInfo("a@1", ADDRESS, true));
 
 	@TempDir
 	private Path directory;
@@ -189,6 +201,57 @@ class RaftNodeTests {
 			.until(() -> RaftThreads.isIn("failing@1-impl", "org.apache.ratis.server.impl.StateMachineUpdater"));
 		outcome.completeExceptionally(new IllegalStateException("broken"));
 		assertThat(closed).succeedsWithin(TestCluster.TIMEOUT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void groupWithoutAConfigurationOpensWithOtherPeers(int partitions) throws IOException {
+		String cluster = UUID.randomUUID().toString();
+		open(new RaftGroups(cluster, partitions, List.of(new PeerInfo("a@1", ADDRESS, true)))).close();
+		RaftNode node = open(new RaftGroups(cluster, partitions, PEERS));
+		try {
+			assertThat(node.divisions()).hasSize(partitions)
+				.allSatisfy((division) -> assertThat(RatisPeers.listOf(division.getRaftConf()))
+					.containsExactlyInAnyOrderElementsOf(PEERS));
+		}
+		finally {
+			node.close();
+		}
+	}
+
+	@Test
+	void groupThatIsOpenedAgainWithoutPeersHasNone() throws IOException {
+		String cluster = UUID.randomUUID().toString();
+		RaftNode node = open(new RaftGroups(cluster, 1, PEERS));
+		try {
+			node.closeGroups();
+			node.openGroups(new RaftGroups(cluster, 1, List.of()));
+			assertThat(node.division().getRaftConf().getCurrentPeers()).isEmpty();
+		}
+		finally {
+			node.close();
+		}
+	}
+
+	@Test
+	void groupThatRatisFindsByItselfHasNoPeers() throws IOException {
+		UUID cluster = UUID.randomUUID();
+		open(new RaftGroups(cluster.toString(), 1, PEERS)).close();
+		RaftNode node = open(new RaftGroups(UUID.randomUUID().toString(), 1, List.of()));
+		try {
+			RaftServer.Division found = node.division().getRaftServer().getDivision(RaftGroupId.valueOf(cluster));
+			assertThat(found.getRaftConf().getCurrentPeers()).isEmpty();
+		}
+		finally {
+			node.close();
+		}
+	}
+
+	private RaftNode open(RaftGroups groups) throws IOException {
+		Member self = new Member("a", "127.0.0.1", FreePorts.find(1).get(0));
+		ServerConfig config = TestConfig.of("test", self.id(), List.of(self), this.directory).build();
+		return RaftNode.start(config, "a@1", groups, (id, logged) -> logged, (group) -> new BaseStateMachine(),
+				NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
 	}
 
 	private RaftNode start(String id, RaftMetrics metrics) throws IOException {

@@ -85,7 +85,7 @@ public final class DivisionFiles {
 			this.configuration = (entry.hasConfigurationEntry()) ? entry : null;
 		}
 		catch (IOException ex) {
-			logger.trace("There is no configuration in {} yet, or Ratis has said what is wrong with it", this.log, ex);
+			logger.trace("There is no configuration in {} yet", this.log, ex);
 		}
 	}
 

@@ -93,7 +93,7 @@ public final class GroupDirectory {
 	/**
 	 * Prepares the Raft logs of a member for opening. A log that was opened before must
 	 * still exist: Ratis would create an empty one, and the voter would have forgotten
-	 * its votes and acknowledgments. Needed up to Ratis 3.3.0.
+	 * its votes and acknowledgments. Needed up to Ratis 3.3.1.
 	 * @throws StorageException if a log is missing or cannot be prepared
 	 */
 	public static void prepareAll(StorageDirectory storage) {
@@ -111,7 +111,7 @@ public final class GroupDirectory {
 
 	/**
 	 * Forces the directories that Ratis has created to disk, which Ratis does not do.
-	 * Needed up to Ratis 3.3.0.
+	 * Needed up to Ratis 3.3.1.
 	 * @throws StorageException if that fails
 	 */
 	public static void forceAll(StorageDirectory storage) {
@@ -128,7 +128,7 @@ public final class GroupDirectory {
 	/**
 	 * Prepares the directory for a server: cleans up after a killed process, checks that
 	 * the rest is complete, and forces it to disk. Ratis regards every entry that it
-	 * finds as flushed. Needed up to Ratis 3.3.0.
+	 * finds as flushed. Needed up to Ratis 3.3.1.
 	 * @throws StorageException if the directory cannot be used
 	 */
 	void prepare() {
@@ -282,7 +282,7 @@ public final class GroupDirectory {
 	 * process leaves such a log if it dies between installing a leader's snapshot and
 	 * purging. Ratis would continue the open segment, and reject every entry because of
 	 * the gap. A damaged log is kept, as it may have reached further. Needed up to Ratis
-	 * 3.3.0.
+	 * 3.3.1.
 	 */
 	private void deleteLogEndingBeforeSnapshot() throws IOException {
 		LogEnd end = LogEnd.read(this.log);
@@ -299,7 +299,7 @@ public final class GroupDirectory {
 	/**
 	 * Deletes the segments before a gap that the latest snapshot covers. Installing a
 	 * snapshot drops the pending purge of the previous one, and Ratis would refuse to
-	 * open the resulting log. Needed up to Ratis 3.3.0.
+	 * open the resulting log. Needed up to Ratis 3.3.1.
 	 */
 	private void deleteSegmentsBeforeGap() throws IOException {
 		long snapshot = lastSnapshot();
@@ -355,7 +355,7 @@ public final class GroupDirectory {
 
 	/**
 	 * Checks that the log begins at index 0 or connects to the latest snapshot. Ratis
-	 * would wait for the missing entries forever. Needed up to Ratis 3.3.0.
+	 * would wait for the missing entries forever. Needed up to Ratis 3.3.1.
 	 */
 	private void checkLogStart() throws IOException {
 		long first = Segment.list(this.log).stream().mapToLong(Segment::first).min().orElse(Long.MAX_VALUE);

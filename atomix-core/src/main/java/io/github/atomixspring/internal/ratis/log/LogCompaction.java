@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the size of a division's log in bytes. It triggers a snapshot when the log has
  * grown or the disk is nearly full, and purges the entries that the snapshot covers.
- * Ratis's own compaction only counts entries. Needed up to Ratis 3.3.0.
+ * Ratis's own compaction only counts entries. Needed up to Ratis 3.3.1.
  * <p>
  * A disk is <em>tight</em> if the next snapshots and a burst of writes would reach into
  * the reserve, where writes are refused. Snapshots are then taken early and unthrottled,
@@ -270,7 +270,7 @@ public final class LogCompaction {
 	}
 
 	// Ratis abandons the rest of a purge if one file is missing, and a whole pending
-	// purge when it installs a snapshot. Needed up to Ratis 3.3.0.
+	// purge when it installs a snapshot. Needed up to Ratis 3.3.1.
 	private void deleteUpTo(long index) {
 		try {
 			for (Segment segment : Segment.list(this.directory)) {

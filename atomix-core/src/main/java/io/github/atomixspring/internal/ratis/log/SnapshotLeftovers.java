@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Cleans up after a process that died while it wrote a snapshot or installed one from the
- * leader. Ratis cleans up none of this. Needed up to Ratis 3.3.0.
+ * leader. Ratis cleans up none of this. Needed up to Ratis 3.3.1.
  * <p>
  * Ratis needs two files for a snapshot: the data, and its MD5 digest. If the MD5 file is
  * missing or damaged, the checksum inside the data file decides whether the snapshot is

@@ -161,7 +161,7 @@ public class SnapshotStore {
 
 	/**
 	 * Forces a snapshot that was received from the leader to disk. Ratis writes it
-	 * without an fsync, and then purges the log that it covers. Needed up to Ratis 3.3.0.
+	 * without an fsync, and then purges the log that it covers. Needed up to Ratis 3.3.1.
 	 * @throws IOException if that fails
 	 */
 	public void received() throws IOException {
@@ -266,7 +266,7 @@ public class SnapshotStore {
 		long durable = this.durableIndex;
 		// Ratis has no asynchronous snapshots: it calls again after each entry until it
 		// gets a newer index. Return that index first, so that Ratis can decide whether
-		// another snapshot is due. Needed up to Ratis 3.3.0.
+		// another snapshot is due. Needed up to Ratis 3.3.1.
 		boolean unreported = durable > this.reportedIndex;
 		this.reportedIndex = (unreported || isPausing()) ? durable : takeNow(termIndex, level, capture);
 		return this.reportedIndex;
@@ -433,9 +433,9 @@ public class SnapshotStore {
 	}
 
 	/**
-	 * Deletes a snapshot whose MD5 file could not be written. Ratis's retention does not
-	 * count such snapshots, so repeated failures would fill the disk. Needed up to Ratis
-	 * 3.3.0.
+	 * Deletes a snapshot whose MD5 file could not be written. Ratis's retention keeps all
+	 * such snapshots that are newer than a complete one, so repeated failures would fill
+	 * the disk. Needed up to Ratis 3.3.1.
 	 */
 	private static void discard(Path target) {
 		try {
@@ -550,7 +550,7 @@ public class SnapshotStore {
 	/**
 	 * Also caches the absence of a snapshot. Ratis asks for the latest snapshot several
 	 * times for each append, and would list the directory each time until there is one.
-	 * Needed up to Ratis 3.3.0.
+	 * Needed up to Ratis 3.3.1.
 	 */
 	private static final class CachingStorage extends SimpleStateMachineStorage {
 
@@ -591,13 +591,20 @@ public class SnapshotStore {
 		public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
 			synchronized (this.listing) {
 				SingleFileSnapshotInfo current = this.latest;
-				if (current != this.latestAtLastCleanup
-						|| policy.getNumSnapshotsRetained() < this.retainedAtLastCleanup) {
+				boolean due = current != this.latestAtLastCleanup
+						|| policy.getNumSnapshotsRetained() < this.retainedAtLastCleanup;
+				if (due && hasMd5File(current)) {
 					super.cleanupOldSnapshots(policy);
 					this.retainedAtLastCleanup = policy.getNumSnapshotsRetained();
 					this.latestAtLastCleanup = current;
 				}
 			}
+		}
+
+		// Without that file, Ratis would delete the latest snapshot in favor of one that
+		// is being written, and may still be discarded. Needed up to Ratis 3.3.1.
+		private static boolean hasMd5File(@Nullable SingleFileSnapshotInfo snapshot) {
+			return snapshot != null && MD5FileUtil.getDigestFileForFile(snapshot.getFile().getPath().toFile()).exists();
 		}
 
 		@Override

@@ -197,7 +197,7 @@ public final class StateHandoff {
 	}
 
 	// Ratis would open a log that has lost its tail as if it were complete. Needed up to
-	// Ratis 3.3.0.
+	// Ratis 3.3.1.
 	private void checkFiles(Path path) {
 		if (this.required < 0) {
 			return;

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Recovers from the loss of a member's term and vote. When the disk is full, Ratis
- * replaces its metadata file with an empty one. Needed up to Ratis 3.3.0.
+ * replaces its metadata file with an empty one. Needed up to Ratis 3.3.1.
  * <p>
  * The recovered term has no vote and is greater than any term in which the member can
  * have voted, so it cannot vote twice in one term. It exceeds each of the following by

@@ -72,7 +72,7 @@ public final class TermWatermark {
 	/**
 	 * Raises the watermark durably, if it is lower. Also makes the vote durable that
 	 * Ratis has just written: Ratis forces the file, but not the directory after renaming
-	 * it. Needed up to Ratis 3.3.0.
+	 * it. Needed up to Ratis 3.3.1.
 	 * @throws IOException if a file cannot be written
 	 */
 	public synchronized void raise(long term) throws IOException {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Accesses Ratis's {@code StateMachineUpdater}, the thread of a division that applies
  * entries and loads snapshots. Its state can be overwritten by a concurrent update, after
  * which it spins forever. No public method reads that state or stops the thread, hence
- * the reflection. Needed up to Ratis 3.3.0.
+ * the reflection. Needed up to Ratis 3.3.1.
  */
 public final class ApplyThread {
 

@@ -25,7 +25,7 @@ import org.apache.ratis.util.LifeCycle;
 /**
  * Does early what a follower does when its election timeout has passed. The only public
  * way to begin an election skips the pre-vote, and would let one follower depose a leader
- * that the others hear, hence the reflection. Needed up to Ratis 3.3.0.
+ * that the others hear, hence the reflection. Needed up to Ratis 3.3.1.
  */
 public final class ElectionTimer {
 

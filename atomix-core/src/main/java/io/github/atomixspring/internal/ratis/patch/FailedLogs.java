@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * on its own thread, and needs locks for that. Another thread may hold one of them while
  * it waits for room in that worker's queue. Neither would continue, and the directory
  * would stay locked, so this class interrupts the waiting thread. Needed up to Ratis
- * 3.3.0.
+ * 3.3.1.
  */
 public final class FailedLogs {
 

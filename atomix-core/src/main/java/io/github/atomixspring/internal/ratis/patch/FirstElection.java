@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServer;
  * Limits the short timeout of the first election to the wait before that election. Ratis
  * also uses it to wait for votes, however often they come too late. Members with a slow
  * disk, network or CPU would then elect no leader after they have all been started. No
- * public method ends the first election, hence the reflection. Needed up to Ratis 3.3.0.
+ * public method ends the first election, hence the reflection. Needed up to Ratis 3.3.1.
  */
 public final class FirstElection {
 

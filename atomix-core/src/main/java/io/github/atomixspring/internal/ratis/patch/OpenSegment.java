@@ -22,7 +22,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * Replaces the file channel of a log's open segment by reflection, to save two kinds of
- * system calls. Needed up to Ratis 3.3.0.
+ * system calls. Needed up to Ratis 3.3.1.
  * <p>
  * Ratis asks for the size of the file before each entry. On recent Linux kernels, that
  * makes the next write change the file's timestamp, and so slows down the write and its

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Most threads of Ratis do not handle unexpected errors, such as an
  * {@link OutOfMemoryError}. The thread just dies, and a leader would never commit again,
- * or a follower never become a candidate. Needed up to Ratis 3.3.0.
+ * or a follower never become a candidate. Needed up to Ratis 3.3.1.
  */
 public final class RaftThreads extends ThreadGroup {
 
@@ -128,7 +128,7 @@ public final class RaftThreads extends ThreadGroup {
 	/**
 	 * Stops the cache eviction threads of the logs, before the server is closed. Ratis
 	 * joins such a thread while it holds the log's write lock, which the thread may be
-	 * waiting for: a deadlock. Needed up to Ratis 3.3.0.
+	 * waiting for: a deadlock. Needed up to Ratis 3.3.1.
 	 */
 	public void endEvictions() {
 		if (!interruptAndJoin(withSuffix(EVICTION_THREAD_SUFFIX))) {
@@ -166,7 +166,7 @@ public final class RaftThreads extends ThreadGroup {
 	/**
 	 * Stops the threads that a closed server has left behind. A leader that steps down
 	 * while Ratis closes it starts a follower thread afterward, which would run forever
-	 * and keep the whole division in memory. Needed up to Ratis 3.3.0.
+	 * and keep the whole division in memory. Needed up to Ratis 3.3.1.
 	 */
 	public void endAll() {
 		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_TIMEOUT_MILLIS);

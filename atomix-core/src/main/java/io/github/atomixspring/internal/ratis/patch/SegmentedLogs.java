@@ -22,7 +22,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
 /**
  * Calls two methods of Ratis's {@link SegmentedRaftLog} that are not public, to limit the
- * log in bytes on disk and in the heap. Needed up to Ratis 3.3.0.
+ * log in bytes on disk and in the heap. Needed up to Ratis 3.3.1.
  */
 public final class SegmentedLogs {
 

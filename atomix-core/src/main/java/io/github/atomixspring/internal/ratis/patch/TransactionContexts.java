@@ -28,7 +28,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * log cache, and forever if a snapshot replaces the entry. Backpressure cannot bound that
  * memory while the leader needs this follower to commit anything, as after a restart of
  * all members. Ratis recreates a missing context when it applies the entry. No public
- * method removes a context, hence the reflection. Needed up to Ratis 3.3.0.
+ * method removes a context, hence the reflection. Needed up to Ratis 3.3.1.
  */
 public final class TransactionContexts {
 

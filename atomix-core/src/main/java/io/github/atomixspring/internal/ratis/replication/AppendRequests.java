@@ -129,7 +129,7 @@ final class AppendRequests {
 	 * identical in both logs. Ratis treats a missing previous entry as index 0 instead of
 	 * -1, and would commit one entry too many, even one from another leader. Both the
 	 * leader and the follower apply the cap, as the other side may run an earlier
-	 * release. Needed up to Ratis 3.3.0.
+	 * release. Needed up to Ratis 3.3.1.
 	 */
 	static AppendEntriesRequestProto capCommitIndex(AppendEntriesRequestProto request) {
 		if (request.hasPreviousLog()) {

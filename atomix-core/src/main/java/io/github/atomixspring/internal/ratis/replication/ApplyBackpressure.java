@@ -28,7 +28,7 @@ import org.apache.ratis.util.Timestamp;
 /**
  * Keeps a follower from accepting entries faster than it applies them. Ratis regards a
  * follower as caught up once it has written the log, and may transfer the leadership to
- * it while it is still far from serving. Needed up to Ratis 3.3.0.
+ * it while it is still far from serving. Needed up to Ratis 3.3.1.
  */
 final class ApplyBackpressure {
 

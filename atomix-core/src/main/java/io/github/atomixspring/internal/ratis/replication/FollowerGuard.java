@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Intercepts all AppendEntries and InstallSnapshot requests to one division, on both
  * transports. It lets a successful reply out only if the entries are on disk and the
- * follower is still in the leader's term. Needed up to Ratis 3.3.0.
+ * follower is still in the leader's term. Needed up to Ratis 3.3.1.
  * <p>
  * Ratis checks the term of a request under the division's monitor, but appends after
  * releasing the monitor, and after its own election has ended. The follower can vote in
@@ -123,7 +123,7 @@ final class FollowerGuard {
 		if (last.equals(division.getRaftLog().getTermIndex(last.getIndex()))) {
 			// The log already has these entries, so a heartbeat checks them instead.
 			// Given them again, Ratis would drop all configurations at later indexes.
-			// Needed up to Ratis 3.3.0.
+			// Needed up to Ratis 3.3.1.
 			return division.getRaftServer()
 				.appendEntriesAsync(request.toBuilder().clearEntries().setPreviousLog(last.toProto()).build())
 				.thenApply((reply) -> Replies.forEntriesUpTo(last.getIndex(), reply));
@@ -157,7 +157,7 @@ final class FollowerGuard {
 			persistTerm(log, term);
 			// Ratis replies with the leader's commit index even if the follower's own is
 			// capped at its flush index. After a crash, the other members would then
-			// mistake this member's log for an outdated copy. Needed up to Ratis 3.3.0.
+			// mistake this member's log for an outdated copy. Needed up to Ratis 3.3.1.
 			long committed = log.getLastCommittedIndex();
 			return (reply.getFollowerCommit() > committed) ? reply.toBuilder().setFollowerCommit(committed).build()
 					: reply;
@@ -166,7 +166,7 @@ final class FollowerGuard {
 
 	// Ratis does not retry after it has failed to persist a new term. Restarted in an
 	// earlier term, this member would let the leader of that term overwrite acknowledged
-	// entries. Needed up to Ratis 3.3.0.
+	// entries. Needed up to Ratis 3.3.1.
 	private static void persistTerm(RaftLog log, long term) {
 		try {
 			if (log.loadMetadata().getTerm() < term) {
@@ -187,7 +187,7 @@ final class FollowerGuard {
 		return exclusively(request.getLeaderTerm(), () -> {
 			// Installing a snapshot clears the queue of Ratis's log worker. Queued
 			// entries would never be answered, and the log would fail if one of the
-			// dropped tasks was to open a segment. Needed up to Ratis 3.3.0.
+			// dropped tasks was to open a segment. Needed up to Ratis 3.3.1.
 			await(this.pendingWrites, "the entries before a snapshot are not written");
 			return this.snapshots.receive(division, request);
 		});

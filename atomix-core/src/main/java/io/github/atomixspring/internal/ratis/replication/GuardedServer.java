@@ -93,7 +93,7 @@ public final class GuardedServer {
 	RaftServer.Division targetDivision(RaftRpcRequestProto request) throws IOException {
 		// Ratis ignores the target id of a request. An acknowledgment of this peer must
 		// not count for an earlier incarnation at the same address. Needed up to Ratis
-		// 3.3.0.
+		// 3.3.1.
 		if (!this.server.getId().toByteString().equals(request.getReplyId())) {
 			throw new IOException("another incarnation lives here");
 		}

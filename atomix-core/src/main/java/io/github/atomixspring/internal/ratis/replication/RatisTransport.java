@@ -119,7 +119,7 @@ final class RatisTransport implements RaftServerRpc {
 
 	// Never throws. If this call fails quickly, Ratis neither ends the leadership
 	// transfer nor starts its timeout, and rejects all writes for the rest of the term.
-	// Needed up to Ratis 3.3.0.
+	// Needed up to Ratis 3.3.1.
 	@Override
 	public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
 		RaftRpcRequestProto header = request.getServerRequest();
@@ -171,7 +171,7 @@ final class RatisTransport implements RaftServerRpc {
 	// A candidate that becomes a follower answers the new leader only once its own
 	// election has ended, and Ratis does not wake an election that waits for a silent
 	// peer.
-	// Needed up to Ratis 3.3.0.
+	// Needed up to Ratis 3.3.1.
 	private static byte[] await(CompletableFuture<byte[]> answer, BooleanSupplier obsolete)
 			throws IOException, ExecutionException, InterruptedException {
 		while (true) {

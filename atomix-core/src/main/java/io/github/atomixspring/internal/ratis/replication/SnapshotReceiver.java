@@ -22,15 +22,17 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.FileUtils;
 
 /**
  * Passes the chunks of snapshots to Ratis. It first reconciles the follower's log with
  * the snapshot, and it deletes the temporary files of aborted transfers. Guarded by the
- * lock of the {@link FollowerGuard}. Needed up to Ratis 3.3.0.
+ * lock of the {@link FollowerGuard}. Needed up to Ratis 3.3.1.
  */
 final class SnapshotReceiver {
 
@@ -62,11 +64,30 @@ final class SnapshotReceiver {
 			discard(division);
 			this.transferTerm = request.getLeaderTerm();
 		}
-		InstallSnapshotReplyProto reply = division.getRaftServer().installSnapshot(request);
+		InstallSnapshotReplyProto reply = install(division, request);
 		if (request.getSnapshotChunk().getDone()) {
 			discard(division);
 		}
 		return reply;
+	}
+
+	// If Ratis cannot store the configuration that it has adopted from a chunk, it does
+	// not tell the state machine. After the last chunk, the leader does not repeat it.
+	private static InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
+			throws IOException {
+		try {
+			return division.getRaftServer().installSnapshot(request);
+		}
+		catch (IOException ex) {
+			LogEntryProto entry = request.getLastRaftConfigurationLogEntryProto();
+			if (entry.hasConfigurationEntry()
+					&& LogProtoUtils.toRaftConfiguration(entry).equals(division.getRaftConf())) {
+				division.getStateMachine()
+					.event()
+					.notifyConfigurationChanged(entry.getTerm(), entry.getIndex(), entry.getConfigurationEntry());
+			}
+			throw ex;
+		}
 	}
 
 	// Ratis would install a snapshot that ends in the middle of the log, keep the later

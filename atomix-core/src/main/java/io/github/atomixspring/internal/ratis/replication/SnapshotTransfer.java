@@ -68,7 +68,7 @@ final class SnapshotTransfer {
 			.setTermIndex(snapshot.getTermIndex().toProto())
 			.setTotalSize(file.getFileSize());
 		// Ratis's own iterator over the chunks would leave the file open if the transfer
-		// ends early. Needed up to Ratis 3.3.0.
+		// ends early. Needed up to Ratis 3.3.1.
 		try (FileChunkReader reader = FileChunkReader.newInstance(file,
 				Path.of(RaftStorageDirectory.STATE_MACHINE_DIR_NAME).resolve(file.getPath().getFileName()))) {
 			while (!chunk.getDone()) {
@@ -95,7 +95,7 @@ final class SnapshotTransfer {
 			.setSnapshotChunk(chunk)
 			.build();
 		// Ratis puts the division's current term into the request, which may be the term
-		// of another leader by now. Needed up to Ratis 3.3.0.
+		// of another leader by now. Needed up to Ratis 3.3.1.
 		if (!appender.isRunning()) {
 			throw new IOException("this member no longer leads");
 		}

@@ -155,6 +155,16 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void latestSnapshotWithoutItsMd5FileIsNotDeletedForOneThatIsBeingWritten() throws IOException {
+		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, TestStates.state(3)::capture);
+		awaitDurable(4);
+		Files.delete(this.directory.resolve("snapshot.1_4.md5"));
+		Files.createFile(this.directory.resolve("snapshot.1_7"));
+		this.store.deleteOld(1);
+		assertThat(this.directory.toFile().list()).containsOnly("snapshot.1_4", "snapshot.1_7");
+	}
+
+	@Test
 	void snapshotThatIsBeingWrittenIsNotTakenForDamaged() throws IOException {
 		Files.createFile(this.directory.resolve("snapshot.1_7"));
 		try (LogWatch log = new LogWatch()) {
