@@ -55,7 +55,7 @@ public final class RetryingRegistration<T> {
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private boolean retryWhenPrimitiveClosed;
 
@@ -120,15 +120,11 @@ public final class RetryingRegistration<T> {
 	 * Makes the first attempt on the calling thread. To be called once.
 	 */
 	public void open() {
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (this.closed) {
 				return;
 			}
 			this.underWay = true;
-		}
-		finally {
-			this.lock.unlock();
 		}
 		Futures.attempt(this.registrar).whenComplete((result, failure) -> {
 			if (failure == null) {
@@ -145,13 +141,14 @@ public final class RetryingRegistration<T> {
 	 * this instead of {@link #open()}.
 	 */
 	public void complete(T result) {
-		boolean late = this.lock.get(() -> {
+		boolean late;
+		synchronized (this.lock) {
 			this.underWay = false;
 			if (!this.closed) {
 				this.present = result;
 			}
-			return this.closed;
-		});
+			late = this.closed;
+		}
 		if (late) {
 			release(result);
 		}
@@ -161,18 +158,15 @@ public final class RetryingRegistration<T> {
 	}
 
 	private void failed(Throwable failure) {
-		boolean again = this.lock.get(() -> {
+		synchronized (this.lock) {
 			this.underWay = false;
-			if (this.closed || (!this.retryWhenPrimitiveClosed && failure instanceof PrimitiveClosedException)) {
-				return false;
+			if (!this.closed && (this.retryWhenPrimitiveClosed || !(failure instanceof PrimitiveClosedException))) {
+				log(failure);
+				this.nextAttempt.set(DelayedTasks.schedule(this.scheduler, RETRY_DELAY, this::open));
+				return;
 			}
-			log(failure);
-			this.nextAttempt.set(DelayedTasks.schedule(this.scheduler, RETRY_DELAY, this::open));
-			return true;
-		});
-		if (!again) {
-			this.released.complete(null);
 		}
+		this.released.complete(null);
 	}
 
 	private void log(Throwable failure) {
@@ -212,8 +206,7 @@ public final class RetryingRegistration<T> {
 	 */
 	public CompletableFuture<Void> close() {
 		T registration;
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (this.closed) {
 				return this.released.copy();
 			}
@@ -224,9 +217,6 @@ public final class RetryingRegistration<T> {
 			if (registration == null && !this.underWay) {
 				this.released.complete(null);
 			}
-		}
-		finally {
-			this.lock.unlock();
 		}
 		if (registration != null) {
 			release(registration);

@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -68,7 +67,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 
 	private final AnnotationCacheOperationSource operations = new AnnotationCacheOperationSource(false);
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final CacheCodecs codecs;
 
@@ -168,14 +167,14 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	}
 
 	private Map<String, List<CachedMethod>> methods() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			Map<String, List<CachedMethod>> found = this.methods;
 			if (found == null) {
 				found = find();
 				this.methods = found;
 			}
 			return found;
-		});
+		}
 	}
 
 	/**

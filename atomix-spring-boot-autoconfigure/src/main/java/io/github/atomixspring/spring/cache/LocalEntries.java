@@ -28,7 +28,6 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -46,7 +45,7 @@ class LocalEntries {
 
 	private final KeyStamps stamps;
 
-	private final Mutex races = new Mutex();
+	private final Object races = new Object();
 
 	private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
@@ -177,7 +176,9 @@ class LocalEntries {
 			return found;
 		};
 		// A cache that changes keys must not be changed under the lock of the evictions.
-		return this.races.get(() -> hasChangedKeys() ? attempt.get() : exclusively(attempt));
+		synchronized (this.races) {
+			return hasChangedKeys() ? attempt.get() : exclusively(attempt);
+		}
 	}
 
 	/**

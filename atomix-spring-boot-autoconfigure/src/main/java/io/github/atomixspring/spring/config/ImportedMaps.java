@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
@@ -50,7 +49,7 @@ class ImportedMaps {
 
 	private final Duration timeout;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final Set<String> names = new LinkedHashSet<>();
 
@@ -92,21 +91,27 @@ class ImportedMaps {
 	 * @param map the name of the map
 	 */
 	void add(String map) {
-		this.lock.run(() -> this.names.add(map));
+		synchronized (this.lock) {
+			this.names.add(map);
+		}
 	}
 
 	/**
 	 * Returns the names of all maps that are imported, also of those that could not be.
 	 */
 	Set<String> names() {
-		return this.lock.get(() -> Set.copyOf(this.names));
+		synchronized (this.lock) {
+			return Set.copyOf(this.names);
+		}
 	}
 
 	/**
 	 * Ends the imports of the start.
 	 */
 	void started() {
-		this.lock.run(() -> this.started = true);
+		synchronized (this.lock) {
+			this.started = true;
+		}
 	}
 
 	/**
@@ -118,7 +123,7 @@ class ImportedMaps {
 	 * @throws ConfigImportException if the cluster gave no answer
 	 */
 	Map<String, String> load(String map) {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			Map<String, String> known = this.contents.get(map);
 			if (this.watched && known != null) {
 				return known;
@@ -128,7 +133,7 @@ class ImportedMaps {
 				throw new ConfigImportException(map, before);
 			}
 			return read(map, known);
-		});
+		}
 	}
 
 	private Map<String, String> read(String map, @Nullable Map<String, String> known) {
@@ -159,14 +164,14 @@ class ImportedMaps {
 	boolean update(Atomix atomix) {
 		Map<String, Map<String, String>> read = new LinkedHashMap<>();
 		names().forEach((map) -> read.put(map, read(atomix, map)));
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			boolean changed = read.entrySet()
 				.stream()
 				.anyMatch((map) -> !map.getValue().equals(this.contents.getOrDefault(map.getKey(), Map.of())));
 			this.contents.putAll(read);
 			this.watched = true;
 			return changed;
-		});
+		}
 	}
 
 	private static Map<String, String> read(Atomix atomix, String name) {

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.LocalGroupMember;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,7 +41,7 @@ final class InstanceRegistration {
 
 	private final DistributedGroup group;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	/**
 	 * What was registered and not taken back, the latest at the end.
@@ -59,18 +58,20 @@ final class InstanceRegistration {
 	}
 
 	InstanceStatus status() {
-		return this.lock.get(() -> this.current.status());
+		synchronized (this.lock) {
+			return this.current.status();
+		}
 	}
 
 	/**
 	 * Changes the status.
 	 */
 	void status(InstanceStatus status) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			if (status != this.current.status()) {
 				register(new RegisteredInstance(this.current.instance(), status));
 			}
-		});
+		}
 	}
 
 	/**
@@ -81,7 +82,7 @@ final class InstanceRegistration {
 		RetryingRegistration<LocalGroupMember> member = new RetryingRegistration<>(this.scheduler,
 				instance.instance().toString(), () -> this.group.async().join(metadata),
 				(joined) -> joined.async().leave());
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			this.current = instance;
 			// Of two members the later one counts: what is under way must not come after.
 			CompletableFuture<?>[] underWay = this.members.stream()
@@ -90,7 +91,7 @@ final class InstanceRegistration {
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.add(member);
 			CompletableFuture.allOf(underWay).whenComplete((nothing, failure) -> member.open());
-		});
+		}
 		member.registered().thenRun(() -> {
 			logger.info(instance.instance() + " is registered as " + instance.status());
 			retireBefore(member);
@@ -98,11 +99,11 @@ final class InstanceRegistration {
 	}
 
 	private void retireBefore(RetryingRegistration<LocalGroupMember> latest) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			while (this.members.contains(latest) && this.members.getFirst() != latest) {
 				this.members.removeFirst().close();
 			}
-		});
+		}
 	}
 
 	/**
@@ -110,13 +111,13 @@ final class InstanceRegistration {
 	 * @return completes when the others are told
 	 */
 	CompletableFuture<Void> close() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			CompletableFuture<?>[] closed = this.members.stream()
 				.map(RetryingRegistration::close)
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.clear();
 			return CompletableFuture.allOf(closed);
-		});
+		}
 	}
 
 }

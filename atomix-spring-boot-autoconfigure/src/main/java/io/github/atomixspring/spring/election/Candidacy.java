@@ -30,7 +30,6 @@ import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.SafeLog;
@@ -61,7 +60,7 @@ class Candidacy {
 	 * Makes a change of state and its announcement atomic. It is never held during a
 	 * wait.
 	 */
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final RunningWork work = new RunningWork();
 
@@ -111,15 +110,11 @@ class Candidacy {
 				() -> CompletableFuture.runAsync(this::enter, (task) -> threadFactory.newThread(task).start()),
 				CompletableFuture::completedFuture)
 			.retryWhenPrimitiveClosed();
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (isClosed()) {
 				return;
 			}
 			this.entering.set(entry::close);
-		}
-		finally {
-			this.lock.unlock();
 		}
 		entry.open();
 	}
@@ -185,15 +180,15 @@ class Candidacy {
 	 */
 	Registration onRevocation(long term, Runnable action) {
 		RevocationAction added = new RevocationAction(action);
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (this.state.term() == term) {
 				this.actions.add(added);
-				return () -> this.lock.run(() -> this.actions.remove(added));
+				return () -> {
+					synchronized (this.lock) {
+						this.actions.remove(added);
+					}
+				};
 			}
-		}
-		finally {
-			this.lock.unlock();
 		}
 		added.run();
 		return () -> {
@@ -206,15 +201,11 @@ class Candidacy {
 	void revoke() {
 		Registration registration;
 		List<RevocationAction> ended;
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			ended = changeTo(State.CLOSED);
 			this.entering.cancel();
 			registration = this.registration;
 			this.registration = null;
-		}
-		finally {
-			this.lock.unlock();
 		}
 		ended.forEach(RevocationAction::run);
 		if (registration != null) {
@@ -228,17 +219,13 @@ class Candidacy {
 	 */
 	boolean cede() {
 		List<RevocationAction> ended;
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			long term = this.state.term();
 			if (term == 0) {
 				return false;
 			}
 			this.resignedTerm = term;
 			ended = changeTo(State.FOLLOWING);
-		}
-		finally {
-			this.lock.unlock();
 		}
 		ended.forEach(RevocationAction::run);
 		return true;
@@ -283,19 +270,17 @@ class Candidacy {
 	}
 
 	private void observe() {
-		if (this.lock.get(() -> this.registration != null || isClosed())) {
-			return;
+		synchronized (this.lock) {
+			if (this.registration != null || isClosed()) {
+				return;
+			}
 		}
 		Registration registration = this.election.observe(this::onEvent);
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (!isClosed()) {
 				this.registration = registration;
 				return;
 			}
-		}
-		finally {
-			this.lock.unlock();
 		}
 		registration.close();
 	}
@@ -303,8 +288,10 @@ class Candidacy {
 	private void onEvent(LeadershipEvent event) {
 		boolean leads = event.type() != LeadershipEvent.Type.SUSPENDED && event.leadership().isLedBy(this.candidate);
 		long term = event.leadership().term();
-		List<RevocationAction> ended = this.lock
-			.get(() -> changeTo((leads && term > this.resignedTerm) ? new State(term, false) : State.FOLLOWING));
+		List<RevocationAction> ended;
+		synchronized (this.lock) {
+			ended = changeTo((leads && term > this.resignedTerm) ? new State(term, false) : State.FOLLOWING);
+		}
 		ended.forEach(RevocationAction::run);
 	}
 

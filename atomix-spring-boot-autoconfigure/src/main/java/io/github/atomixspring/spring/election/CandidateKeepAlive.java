@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.election;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
-import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -39,7 +38,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 
 	private final BooleanSupplier candidate;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private boolean running;
 
@@ -64,7 +63,9 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.lock.run(() -> change(this.running));
+		synchronized (this.lock) {
+			change(this.running);
+		}
 	}
 
 	@Override
@@ -73,7 +74,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 	}
 
 	private void change(boolean running) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			this.running = running;
 			if (this.keepAlive == null && running && this.candidate.getAsBoolean()) {
 				this.keepAlive = KeepAliveThread.start("atomix-candidate");
@@ -82,12 +83,14 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 				this.keepAlive.close();
 				this.keepAlive = null;
 			}
-		});
+		}
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.lock.get(() -> this.running);
+		synchronized (this.lock) {
+			return this.running;
+		}
 	}
 
 	@Override

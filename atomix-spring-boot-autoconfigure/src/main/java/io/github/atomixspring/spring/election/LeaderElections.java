@@ -32,7 +32,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.primitive.Registration;
@@ -98,7 +97,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 
 	private final LeadershipListeners listeners;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private volatile WorkGate gate = WorkGate.OPEN;
 
@@ -157,14 +156,14 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 		if (this.candidacies.containsKey(election)) {
 			return;
 		}
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			if (!this.candidacies.containsKey(election)) {
 				LeadershipEventPublisher events = this.events;
 				Map<String, @Nullable Candidacy> changed = new LinkedHashMap<>(this.candidacies);
 				changed.put(election, (events != null) ? campaign(election, events) : null);
 				this.candidacies = changed;
 			}
-		});
+		}
 	}
 
 	/**
@@ -190,7 +189,9 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 	 * @return the publisher, or null if this is not started
 	 */
 	private @Nullable LeadershipEventPublisher publisherOnceStarted() {
-		return this.lock.get(() -> this.events);
+		synchronized (this.lock) {
+			return this.events;
+		}
 	}
 
 	/**
@@ -261,7 +262,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 
 	@Override
 	public void start() {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			if (this.events != null) {
 				return;
 			}
@@ -271,15 +272,16 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 			this.candidacies.keySet().forEach((election) -> changed.put(election, campaign(election, events)));
 			this.candidacies = changed;
 			this.events = events;
-		});
+		}
 	}
 
 	@Override
 	public void stop() {
 		this.gate.forget(this);
 		List<Candidacy> ended = new ArrayList<>();
-		LeadershipEventPublisher events = this.lock.get(() -> {
-			LeadershipEventPublisher last = this.events;
+		LeadershipEventPublisher events;
+		synchronized (this.lock) {
+			events = this.events;
 			this.events = null;
 			Map<String, @Nullable Candidacy> changed = new LinkedHashMap<>();
 			this.candidacies.forEach((election, candidacy) -> {
@@ -289,8 +291,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 				}
 			});
 			this.candidacies = changed;
-			return last;
-		});
+		}
 		if (events == null) {
 			return;
 		}

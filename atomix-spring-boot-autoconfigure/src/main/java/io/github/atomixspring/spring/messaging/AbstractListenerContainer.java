@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	private final Duration shutdownTimeout;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	/**
 	 * Whether it runs whenever the application does.
@@ -111,20 +110,22 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * Says whether it is to run whenever the application does.
 	 */
 	void want(boolean wanted) {
-		this.lock.run(() -> this.wanted = wanted);
+		synchronized (this.lock) {
+			this.wanted = wanted;
+		}
 	}
 
 	/**
 	 * Starts it if it is to run.
 	 */
 	void resume() {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			if (this.wanted && this.run == null) {
 				ListenerRun started = newRun(() -> new ActiveListener(this.description, this::register));
 				this.run = started;
 				started.open();
 			}
-		});
+		}
 	}
 
 	/**
@@ -132,11 +133,11 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * @return completes when it has stopped
 	 */
 	CompletableFuture<Void> suspend() {
-		ListenerRun stopped = this.lock.get(() -> {
-			ListenerRun last = this.run;
+		ListenerRun stopped;
+		synchronized (this.lock) {
+			stopped = this.run;
 			this.run = null;
-			return last;
-		});
+		}
 		return (stopped != null) ? stopped.stop(this.shutdownTimeout) : CompletableFuture.completedFuture(null);
 	}
 

@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.LeaderGuard;
 import io.github.atomixspring.spring.election.Leadership;
@@ -43,7 +42,7 @@ final class LeaderOnlyRun implements ListenerRun {
 
 	private final Supplier<ActiveListener> listeners;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final List<Registration> subscriptions = new CopyOnWriteArrayList<>();
 
@@ -81,7 +80,7 @@ final class LeaderOnlyRun implements ListenerRun {
 	}
 
 	private void update(LeaderGuard guard, boolean leader) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			if (leader) {
 				this.led.add(guard);
 			}
@@ -100,7 +99,7 @@ final class LeaderOnlyRun implements ListenerRun {
 				this.current = null;
 				present.retire().thenRun(() -> this.unfinished.remove(present));
 			}
-		});
+		}
 	}
 
 	// An instance that does not lead has nothing to wait for.
@@ -112,7 +111,9 @@ final class LeaderOnlyRun implements ListenerRun {
 
 	@Override
 	public CompletableFuture<Void> stop(Duration timeout) {
-		this.lock.run(() -> this.stopped = true);
+		synchronized (this.lock) {
+			this.stopped = true;
+		}
 		this.subscriptions.forEach(Registration::close);
 		return Futures.allOf(this.unfinished.stream().map((listener) -> listener.stop(timeout)));
 	}

@@ -28,7 +28,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.internal.spring.guard.EarlyProxies;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -75,7 +74,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 
 	private final Set<Class<?>> typesWithout = ConcurrentHashMap.newKeySet();
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	/** What was found before all singletons were there, null since then. */
 	private @Nullable List<Found> waiting = new ArrayList<>();
@@ -145,13 +144,13 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		boolean singleton = this.beanFactory != null && this.beanFactory.isCurrentlyInCreation(name.name());
 		Found now = new Found(name, Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean), singleton,
 				found);
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			if (this.waiting != null) {
 				this.waiting.removeIf(now::replaces);
 				this.waiting.add(now);
 			}
 			return this.waiting != null;
-		});
+		}
 	}
 
 	/**
@@ -159,11 +158,11 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<Found> found = this.lock.get(() -> {
-			List<Found> soFar = Objects.requireNonNullElse(this.waiting, List.of());
+		List<Found> found;
+		synchronized (this.lock) {
+			found = Objects.requireNonNullElse(this.waiting, List.of());
 			this.waiting = null;
-			return soFar;
-		});
+		}
 		found.forEach((ofBean) -> ofBean.listeners().forEach(this::register));
 		this.typesWithout.clear();
 	}

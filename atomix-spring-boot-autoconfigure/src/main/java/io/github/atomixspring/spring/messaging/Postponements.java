@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ final class Postponements {
 
 	private final Scheduler scheduler;
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	/** How often each task was postponed here in a row, with the most recent last. */
 	private final Map<Long, Integer> counts = new LinkedHashMap<>(16, 0.75f, true);
@@ -84,21 +83,21 @@ final class Postponements {
 	 * Returns how long a task may wait for a lock of its own.
 	 */
 	Duration maxLockWait(long task, String lockName) {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			Long busyAt = this.blockers.get(lockName);
 			boolean busy = busyAt != null && this.scheduler.nanoTime() - busyAt < BUSY_NANOS;
 			return (busy || this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : MAX_LOCK_WAIT;
-		});
+		}
 	}
 
 	/**
 	 * Notes that a task has reached the method.
 	 */
 	void forget(long task) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			this.lastWasPostponed = false;
 			this.counts.remove(task);
-		});
+		}
 	}
 
 	/**
@@ -122,10 +121,10 @@ final class Postponements {
 	 * @param retryAfter when there may be a permit, or null if that is not known
 	 */
 	void setAside(ListenerTask<?> task, String blocker, @Nullable Duration retryAfter) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			this.blockers.put(blocker, this.scheduler.nanoTime());
 			trim(this.blockers, MAX_BLOCKERS);
-		});
+		}
 		task.setAside(blocker, delay(count(task.id()), retryAfter));
 	}
 
@@ -134,12 +133,12 @@ final class Postponements {
 	}
 
 	private int count(long task) {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			this.lastWasPostponed = true;
 			int count = this.counts.merge(task, 1, (before, one) -> Math.min(before + one, Short.MAX_VALUE));
 			trim(this.counts, MAX_TASKS);
 			return count;
-		});
+		}
 	}
 
 	private static void trim(Map<?, ?> oldestFirst, int size) {
@@ -155,12 +154,12 @@ final class Postponements {
 	}
 
 	private Duration listenerPause() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			long now = this.scheduler.nanoTime();
 			long ahead = Math.max(this.spacedUntil - now, -BURST) + SPACING;
 			this.spacedUntil = now + ahead;
 			return Duration.ofNanos(Math.max(0, ahead));
-		});
+		}
 	}
 
 	/**

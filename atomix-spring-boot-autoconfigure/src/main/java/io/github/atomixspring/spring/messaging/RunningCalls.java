@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningCalls {
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final CompletableFuture<Void> idle = new CompletableFuture<>();
 
@@ -48,14 +47,14 @@ final class RunningCalls {
 	 * @return the call, or null if no more calls may begin
 	 */
 	@Nullable Call begin() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			if (this.closed) {
 				return null;
 			}
 			Call call = new Call();
 			this.running.add(call);
 			return call;
-		});
+		}
 	}
 
 	/**
@@ -65,10 +64,11 @@ final class RunningCalls {
 	 */
 	CompletableFuture<Void> close() {
 		Call own = this.current.get();
-		boolean empty = this.lock.get(() -> {
+		boolean empty;
+		synchronized (this.lock) {
 			this.closed = true;
-			return this.running.isEmpty();
-		});
+			empty = this.running.isEmpty();
+		}
 		if (own != null) {
 			own.end();
 		}
@@ -83,8 +83,12 @@ final class RunningCalls {
 	 * @return whether one is about to end, and is worth a short wait
 	 */
 	boolean abandon() {
+		List<Call> calls;
+		synchronized (this.lock) {
+			calls = List.copyOf(this.running);
+		}
 		boolean ending = false;
-		for (Call call : this.lock.get(() -> List.copyOf(this.running))) {
+		for (Call call : calls) {
 			ending |= call.abandonment.getAsBoolean();
 		}
 		return ending;
@@ -122,10 +126,11 @@ final class RunningCalls {
 			if (!this.ended.compareAndSet(false, true)) {
 				return;
 			}
-			boolean last = RunningCalls.this.lock.get(() -> {
+			boolean last;
+			synchronized (RunningCalls.this.lock) {
 				RunningCalls.this.running.remove(this);
-				return RunningCalls.this.closed && RunningCalls.this.running.isEmpty();
-			});
+				last = RunningCalls.this.closed && RunningCalls.this.running.isEmpty();
+			}
 			if (last) {
 				RunningCalls.this.idle.complete(null);
 			}

@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import io.github.atomixspring.internal.spring.Mutex;
-
 /**
  * Lets an instance run only one task at a time that may have crashed an instance. The
  * cluster sees to that within a queue, but a crash takes the tasks of all queues along.
@@ -35,7 +33,7 @@ final class SuspectTurn {
 	/** The suspects that are running. */
 	private final List<Turn> turns = new ArrayList<>();
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final LongSupplier nanoClock;
 
@@ -50,7 +48,7 @@ final class SuspectTurn {
 	 * @return false if the task has to wait for another
 	 */
 	boolean take(ListenerTask<?> task, boolean last) {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			long now = this.nanoClock.getAsLong();
 			this.turns.removeIf(Turn::hasEnded);
 			boolean free = this.turns.stream().allMatch((turn) -> !last && turn.admitsOthers(now));
@@ -58,7 +56,7 @@ final class SuspectTurn {
 				this.turns.add(new Turn(task, now, last));
 			}
 			return free;
-		});
+		}
 	}
 
 	private record Turn(ListenerTask<?> task, long since, boolean last) {

@@ -35,7 +35,6 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.BackgroundWork;
-import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +74,7 @@ final class JobQueue {
 
 	private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::time).thenComparingLong(Entry::sequence);
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final NavigableSet<Entry> waiting = new TreeSet<>(ORDER);
 
@@ -117,7 +116,7 @@ final class JobQueue {
 	 * Plans the next step of a job whose state or definition has changed.
 	 */
 	void reschedule(JobRunner job) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			Step step = this.steps.get(job);
 			if (step != null) {
 				step.outdated = true;
@@ -125,7 +124,7 @@ final class JobQueue {
 			else {
 				enqueue(job, job.nextStep());
 			}
-		});
+		}
 	}
 
 	private void enqueue(JobRunner job, @Nullable Instant time) {
@@ -157,7 +156,7 @@ final class JobQueue {
 	 * @return how long the timer may sleep
 	 */
 	Duration dispatch(Instant now) {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			while (!this.waiting.isEmpty() && !this.waiting.first().time().isAfter(now)) {
 				becomeDue(Objects.requireNonNull(this.waiting.pollFirst()), now);
 			}
@@ -169,7 +168,7 @@ final class JobQueue {
 			Duration pause = (firstGroupWithAThread(null) != null) ? LONG_RUN : MAX_PAUSE;
 			return (this.waiting.isEmpty()) ? pause
 					: Collections.min(List.of(pause, Duration.between(now, this.waiting.first().time())));
-		});
+		}
 	}
 
 	private void becomeDue(Entry entry, Instant now) {
@@ -241,7 +240,9 @@ final class JobQueue {
 	}
 
 	boolean isSaturated() {
-		return this.lock.get(() -> !this.ready.isEmpty() && firstGroupWithAThread(null) == null);
+		synchronized (this.lock) {
+			return !this.ready.isEmpty() && firstGroupWithAThread(null) == null;
+		}
 	}
 
 	/**
@@ -249,10 +250,10 @@ final class JobQueue {
 	 * @return the jobs that have a step in progress
 	 */
 	List<JobRunner> stop() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			this.stopped = true;
 			return List.copyOf(this.steps.keySet());
-		});
+		}
 	}
 
 	/**
@@ -301,11 +302,11 @@ final class JobQueue {
 
 		@Override
 		public void end(@Nullable Instant next) {
-			JobQueue.this.lock.run(() -> {
+			synchronized (JobQueue.this.lock) {
 				if (JobQueue.this.steps.remove(this.job, this)) {
 					enqueue(this.job, (this.outdated) ? this.job.nextStep() : next);
 				}
-			});
+			}
 		}
 
 	}
@@ -321,14 +322,22 @@ final class JobQueue {
 		@Override
 		public void run() {
 			try {
-				Optional<Step> next = JobQueue.this.lock.get(this::next);
+				Optional<Step> next = nextUnderLock();
 				while (next.isPresent()) {
 					next.get().job.takeStep(next.get());
-					next = JobQueue.this.lock.get(this::next);
+					next = nextUnderLock();
 				}
 			}
 			finally {
-				JobQueue.this.lock.run(() -> JobQueue.this.workers.remove(this));
+				synchronized (JobQueue.this.lock) {
+					JobQueue.this.workers.remove(this);
+				}
+			}
+		}
+
+		private Optional<Step> nextUnderLock() {
+			synchronized (JobQueue.this.lock) {
+				return next();
 			}
 		}
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -31,7 +32,6 @@ import io.github.atomixspring.election.Leadership;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.election.LeadershipEvent.Type;
 import io.github.atomixspring.election.LeadershipObserver;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class TestElection implements DistributedLeaderElection {
 	/**
 	 * Held while observers are told, who must not block.
 	 */
-	private final Mutex lock = new Mutex();
+	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Condition changed = this.lock.newCondition();
 
@@ -122,7 +122,13 @@ final class TestElection implements DistributedLeaderElection {
 	 * Takes the leadership from whoever has it.
 	 */
 	void depose() {
-		this.lock.run(() -> changeTo(null));
+		this.lock.lock();
+		try {
+			changeTo(null);
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	private void changeTo(@Nullable String next) {
@@ -136,13 +142,17 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public Leadership campaign(String candidate) {
-		return this.lock.get(() -> {
+		this.lock.lock();
+		try {
 			if (!this.candidates.contains(candidate)) {
 				this.candidates.add(candidate);
 				this.changed.signalAll();
 			}
 			return leadership();
-		});
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	@Override
@@ -152,13 +162,17 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public boolean anoint(String candidate) {
-		return this.lock.get(() -> {
+		this.lock.lock();
+		try {
 			boolean known = this.candidates.contains(candidate);
 			if (known) {
 				changeTo(candidate);
 			}
 			return known;
-		});
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	@Override
@@ -168,21 +182,29 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public boolean evict(String candidate) {
-		return this.lock.get(() -> {
+		this.lock.lock();
+		try {
 			boolean known = this.candidates.remove(candidate);
 			if (isLeader(candidate)) {
 				changeTo(null);
 			}
 			return known;
-		});
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	@Override
 	public Leadership leadership() {
-		return this.lock.get(() -> {
+		this.lock.lock();
+		try {
 			String current = this.leader;
 			return new Leadership(current, (current != null) ? this.node : null, this.term, this.candidates);
-		});
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	@Override
@@ -192,10 +214,14 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public Registration observe(LeadershipObserver observer) {
-		this.lock.run(() -> {
+		this.lock.lock();
+		try {
 			this.observers.add(observer);
 			observer.onEvent(new LeadershipEvent(this.name, Type.RESYNC, leadership()));
-		});
+		}
+		finally {
+			this.lock.unlock();
+		}
 		return () -> this.observers.remove(observer);
 	}
 

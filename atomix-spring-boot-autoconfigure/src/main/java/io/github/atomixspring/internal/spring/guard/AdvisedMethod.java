@@ -22,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -48,7 +47,7 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
  */
 public final class AdvisedMethod {
 
-	private static final Mutex lock = new Mutex();
+	private static final Object lock = new Object();
 
 	private static final String BACKGROUND = AdvisedMethod.class.getName();
 
@@ -122,12 +121,12 @@ public final class AdvisedMethod {
 		if (!(bean instanceof Advised proxy) || proxy.isFrozen()) {
 			return false;
 		}
-		lock.run(() -> {
+		synchronized (lock) {
 			Advisor[] advisors = proxy.getAdvisors();
 			if (Stream.of(advisors).noneMatch((advisor) -> advisor instanceof Entry entry && entry.isFor(this.name))) {
 				addInterceptors(proxy, advisors);
 			}
-		});
+		}
 		return true;
 	}
 

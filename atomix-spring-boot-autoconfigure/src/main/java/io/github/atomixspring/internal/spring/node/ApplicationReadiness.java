@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +58,7 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 	private final Scheduler scheduler;
 
 	/** Makes a shutdown wait for the actions, so that it stops what they start. */
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final List<Runnable> readyActions = new ArrayList<>();
 
@@ -80,14 +79,19 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 	 * Adds a last step to the start of the application, which fails if the step throws.
 	 */
 	public void whenReady(Runnable action) {
-		this.lock.run(this.ready.isDone() ? action : () -> this.readyActions.add(action));
+		Runnable step = this.ready.isDone() ? action : () -> this.readyActions.add(action);
+		synchronized (this.lock) {
+			step.run();
+		}
 	}
 
 	/**
 	 * Adds an action for an application that is {@linkplain #LATE_AFTER late}.
 	 */
 	public void whenLate(Runnable action) {
-		this.lock.run(() -> this.lateActions.add(action));
+		synchronized (this.lock) {
+			this.lateActions.add(action);
+		}
 	}
 
 	/**
@@ -108,7 +112,9 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 	public void onApplicationEvent(ApplicationEvent event) {
 		// The events of child contexts arrive here too.
 		if (contextOf(event) == this.context) {
-			this.lock.run(() -> advance(event));
+			synchronized (this.lock) {
+				advance(event);
+			}
 		}
 	}
 
@@ -124,8 +130,11 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 
 	private void advance(ApplicationEvent event) {
 		if (event instanceof ApplicationStartedEvent && !this.lateActions.isEmpty()) {
-			this.timer.set(this.scheduler.schedule(LATE_AFTER.toNanos(),
-					() -> this.lock.run(() -> this.lateActions.forEach(Runnable::run))));
+			this.timer.set(this.scheduler.schedule(LATE_AFTER.toNanos(), () -> {
+				synchronized (this.lock) {
+					this.lateActions.forEach(Runnable::run);
+				}
+			}));
 		}
 		else if (event instanceof ApplicationReadyEvent) {
 			this.runnersReturned = true;

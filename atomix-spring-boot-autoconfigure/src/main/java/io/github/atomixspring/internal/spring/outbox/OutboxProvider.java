@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 final class OutboxProvider {
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final Map<String, OutboxDestination> destinations = new ConcurrentHashMap<>();
 
@@ -94,7 +93,7 @@ final class OutboxProvider {
 		String problem = (source != null) ? source.unusableReason()
 				: "the application does not have Spring Boot's JDBC support";
 		OutboxSource.Connections connections = (source != null && problem == null) ? source.connections() : null;
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			Outbox before = this.outbox;
 			if (again && before != null) {
 				before.stop(Duration.ZERO);
@@ -106,7 +105,7 @@ final class OutboxProvider {
 				}
 				this.outbox = new Outbox(node, source, connections, this.destinations, this.inherited);
 			}
-		});
+		}
 		return this.outbox;
 	}
 

@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.StoppableThread;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ final class OpenTransaction {
 	private final List<ConnectionWatchdog> watchdogs;
 
 	/** Keeps a cancellation from reaching the next user of the connection. */
-	private final Mutex cancelLock = new Mutex();
+	private final Object cancelLock = new Object();
 
 	private final AtomicBoolean canceling = new AtomicBoolean();
 
@@ -145,13 +144,13 @@ final class OpenTransaction {
 	 * @return false if that was known before
 	 */
 	boolean end(boolean committed) {
-		return this.cancelLock.get(() -> {
+		synchronized (this.cancelLock) {
 			boolean open = isOpen();
 			if (open) {
 				this.state = committed ? State.COMMITTED : State.ROLLED_BACK;
 			}
 			return open;
-		});
+		}
 	}
 
 	boolean isOpen() {
@@ -169,7 +168,11 @@ final class OpenTransaction {
 	}
 
 	private void cancelAfter(Duration pause) {
-		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> this.cancelLock.run(() -> {
+		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> cancelAndRepeat(pause));
+	}
+
+	private void cancelAndRepeat(Duration pause) {
+		synchronized (this.cancelLock) {
 			if (isOpen() && this.thread.isAlive()) {
 				for (ConnectionWatchdog watchdog : this.watchdogs) {
 					// The commit may have begun during the previous cancellation.
@@ -182,7 +185,7 @@ final class OpenTransaction {
 				}
 				cancelAfter(BackOff.doubled(pause, MAX_CANCEL_PAUSE));
 			}
-		}));
+		}
 	}
 
 	private enum State {

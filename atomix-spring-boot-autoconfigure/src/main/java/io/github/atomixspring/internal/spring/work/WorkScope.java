@@ -30,7 +30,6 @@ import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
@@ -73,7 +72,7 @@ public final class WorkScope {
 
 	private final Set<WorkThread.Binding> bindings = new CopyOnWriteArraySet<>();
 
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final CompletableFuture<Reason> overdue = new CompletableFuture<>();
 
@@ -152,7 +151,9 @@ public final class WorkScope {
 			return () -> {
 			};
 		}
-		this.lock.run(() -> this.bindings.add(binding));
+		synchronized (this.lock) {
+			this.bindings.add(binding);
+		}
 		Registration bound = this.context.get();
 		Registration held = bindHold();
 		return () -> {
@@ -273,10 +274,10 @@ public final class WorkScope {
 	 * @return false if it has taken effect
 	 */
 	public boolean cancelTimeout() {
-		return this.lock.get(() -> {
+		synchronized (this.lock) {
 			this.timeoutCanceled = this.reason != Reason.TIMEOUT;
 			return this.timeoutCanceled;
-		});
+		}
 	}
 
 	/**
@@ -300,22 +301,20 @@ public final class WorkScope {
 	}
 
 	private boolean isTimeoutCanceled() {
-		return this.lock.get(() -> this.timeoutCanceled && this.overdue.join() == Reason.TIMEOUT);
+		synchronized (this.lock) {
+			return this.timeoutCanceled && this.overdue.join() == Reason.TIMEOUT;
+		}
 	}
 
 	private void giveUpNow() {
 		Reason why = this.overdue.join();
-		this.lock.lock();
-		try {
+		synchronized (this.lock) {
 			if (this.reason != null || isTimeoutCanceled()) {
 				return;
 			}
 			// Before the reason shows: a method that sees it may save its progress.
 			this.bindings.forEach((binding) -> binding.stop(why, () -> this.reason = why));
 			this.reason = why;
-		}
-		finally {
-			this.lock.unlock();
 		}
 		this.givenUp.complete(why);
 	}

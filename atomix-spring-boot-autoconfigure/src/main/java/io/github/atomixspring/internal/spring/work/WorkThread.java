@@ -22,7 +22,6 @@ import java.util.List;
 
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Libraries;
-import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ final class WorkThread {
 	private final List<Binding> bindings = new ArrayList<>(2);
 
 	/** Puts the begin and the commit of a transaction before or after an interrupt. */
-	private final Mutex lock = new Mutex();
+	private final Object lock = new Object();
 
 	private final List<OpenTransaction> transactions = new ArrayList<>(2);
 
@@ -83,7 +82,12 @@ final class WorkThread {
 	 */
 	static List<OpenTransaction> transactions() {
 		WorkThread known = current.get();
-		return (known != null) ? known.lock.get(() -> List.copyOf(known.transactions)) : List.of();
+		if (known == null) {
+			return List.of();
+		}
+		synchronized (known.lock) {
+			return List.copyOf(known.transactions);
+		}
 	}
 
 	static boolean isInTransaction() {
@@ -105,19 +109,21 @@ final class WorkThread {
 	}
 
 	void begun(OpenTransaction transaction) {
-		this.lock.run(() -> {
+		synchronized (this.lock) {
 			// Another thread may have ended one, as JTA does after its timeout.
 			this.transactions.removeIf(OpenTransaction::isCompleted);
 			this.transactions.add(transaction);
 			if (this.interruptedFor != null && this.thread.isInterrupted()) {
 				transaction.begunBeforeTheInterruptWasSeen(this.interruptedFor);
 			}
-		});
+		}
 		scopes().forEach(WorkScope::transactionBegunOrRolledBack);
 	}
 
 	void beforeCommit(OpenTransaction transaction) {
-		this.lock.run(transaction::beginCommit);
+		synchronized (this.lock) {
+			transaction.beginCommit();
+		}
 	}
 
 	void ended(OpenTransaction transaction, boolean committed) {
@@ -133,7 +139,9 @@ final class WorkThread {
 	 */
 	void completed(OpenTransaction transaction, boolean committed) {
 		ended(transaction, committed);
-		this.lock.run(() -> this.transactions.remove(transaction));
+		synchronized (this.lock) {
+			this.transactions.remove(transaction);
+		}
 		releaseIfIdle();
 	}
 
@@ -162,7 +170,9 @@ final class WorkThread {
 		}
 
 		private List<OpenTransaction> open() {
-			return WorkThread.this.lock.get(() -> this.closed ? List.of() : List.copyOf(WorkThread.this.transactions));
+			synchronized (WorkThread.this.lock) {
+				return this.closed ? List.of() : List.copyOf(WorkThread.this.transactions);
+			}
 		}
 
 		boolean isCommitting() {
@@ -170,7 +180,9 @@ final class WorkThread {
 		}
 
 		void rollBack(Reason reason) {
-			WorkThread.this.lock.run(() -> open().forEach((transaction) -> transaction.rollBackFor(reason)));
+			synchronized (WorkThread.this.lock) {
+				open().forEach((transaction) -> transaction.rollBackFor(reason));
+			}
 		}
 
 		void cancelStatements() {
@@ -182,12 +194,12 @@ final class WorkThread {
 		 * @param announcement shows the method that it is given up
 		 */
 		void stop(Reason reason, Runnable announcement) {
-			WorkThread.this.lock.run(() -> {
+			synchronized (WorkThread.this.lock) {
 				rollBack(reason);
 				cancelStatements();
 				announcement.run();
 				interrupt(reason);
-			});
+			}
 		}
 
 		private void interrupt(Reason reason) {
@@ -196,8 +208,11 @@ final class WorkThread {
 			}
 			Thread target = WorkThread.this.thread;
 			if (isCommitting() || JdbcCalls.wouldLoseItsConnection(target)) {
-				DelayedTasks.schedule(Schedulers.fallback(), INTERRUPT_RETRY,
-						() -> WorkThread.this.lock.run(() -> interrupt(reason)));
+				DelayedTasks.schedule(Schedulers.fallback(), INTERRUPT_RETRY, () -> {
+					synchronized (WorkThread.this.lock) {
+						interrupt(reason);
+					}
+				});
 				return;
 			}
 			rollBack(reason);
@@ -207,14 +222,14 @@ final class WorkThread {
 		}
 
 		void close() {
-			WorkThread.this.lock.run(() -> {
+			synchronized (WorkThread.this.lock) {
 				this.closed = true;
 				WorkThread.this.bindings.remove(this);
 				if (this.interrupted && WorkThread.this.bindings.stream().noneMatch((outer) -> outer.interrupted)) {
 					WorkThread.this.interruptedFor = null;
 					Thread.interrupted();
 				}
-			});
+			}
 			releaseIfIdle();
 		}
 
