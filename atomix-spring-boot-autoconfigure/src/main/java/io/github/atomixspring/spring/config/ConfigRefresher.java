@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -69,7 +68,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 
 	private final AtomicBoolean due = new AtomicBoolean();
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Object lock = new Object();
 
 	/** Whether the last attempt could not read the maps. Guarded by the lock. */
 	private boolean unreadable;
@@ -141,32 +140,32 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 	}
 
 	private void refresh(ImportedMaps maps) {
-		this.lock.lock();
-		try {
-			// A change after this point schedules another refresh.
-			this.due.set(false);
-			if (!this.closed && maps.update(this.atomix)) {
-				Set<String> keys = this.refresher.refresh();
-				logger.info("Configuration in the cluster has changed. Properties refreshed: " + keys);
-			}
-			this.unreadable = false;
-		}
-		catch (AtomixException ex) {
-			if (!this.closed) {
-				if (!this.unreadable) {
-					logger.warn("Configuration in the cluster has changed and cannot be read yet: " + ex.getMessage());
+		synchronized (this.lock) {
+			try {
+				// A change after this point schedules another refresh.
+				this.due.set(false);
+				if (!this.closed && maps.update(this.atomix)) {
+					Set<String> keys = this.refresher.refresh();
+					logger.info("Configuration in the cluster has changed. Properties refreshed: " + keys);
 				}
-				this.unreadable = true;
-				refreshAfter(RETRY_DELAY, maps);
+				this.unreadable = false;
 			}
-		}
-		catch (RuntimeException ex) {
-			if (!this.closed) {
-				logger.error("Configuration in the cluster has changed, but the application could not apply it", ex);
+			catch (AtomixException ex) {
+				if (!this.closed) {
+					if (!this.unreadable) {
+						logger.warn(
+								"Configuration in the cluster has changed and cannot be read yet: " + ex.getMessage());
+					}
+					this.unreadable = true;
+					refreshAfter(RETRY_DELAY, maps);
+				}
 			}
-		}
-		finally {
-			this.lock.unlock();
+			catch (RuntimeException ex) {
+				if (!this.closed) {
+					logger.error("Configuration in the cluster has changed, but the application could not apply it",
+							ex);
+				}
+			}
 		}
 	}
 

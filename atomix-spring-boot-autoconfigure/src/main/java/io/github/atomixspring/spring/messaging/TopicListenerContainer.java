@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.SafeLog;
@@ -72,7 +71,7 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 
 		private final ActiveListener run;
 
-		private final ReentrantLock turn = new ReentrantLock();
+		private final Object turn = new Object();
 
 		/**
 		 * Whether the listener must be told that messages are missing: those from between
@@ -127,12 +126,12 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 			if (call == null) {
 				return;
 			}
-			this.turn.lock();
 			try {
-				call.run(part);
+				synchronized (this.turn) {
+					call.run(part);
+				}
 			}
 			finally {
-				this.turn.unlock();
 				call.end();
 			}
 		}

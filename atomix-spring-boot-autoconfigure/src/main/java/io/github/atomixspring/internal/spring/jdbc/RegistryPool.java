@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
 
 import javax.sql.DataSource;
 
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistryPool extends HikariDataSource {
 
-	private final ReentrantLock startLock = new ReentrantLock();
+	private final Object startLock = new Object();
 
 	private volatile @Nullable HikariPool pool;
 
@@ -64,8 +63,7 @@ public final class RegistryPool extends HikariDataSource {
 	}
 
 	private HikariPool start() throws SQLException {
-		this.startLock.lock();
-		try {
+		synchronized (this.startLock) {
 			requireOpen();
 			HikariPool current = this.pool;
 			if (current == null) {
@@ -76,9 +74,6 @@ public final class RegistryPool extends HikariDataSource {
 				shutDown(current);
 			}
 			return current;
-		}
-		finally {
-			this.startLock.unlock();
 		}
 	}
 
