@@ -28,6 +28,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
 import java.util.Set;
 
 import io.github.atomixspring.codec.StateFields.StateField;
@@ -84,8 +86,21 @@ final class Views {
 	}
 
 	private static boolean isWrapper(Object object) {
-		return isContainer(object) && object.getClass().getName().startsWith("java.util.")
-				&& object.getClass().getName().indexOf('$') > 0 && isMutable(object);
+		String name = object.getClass().getName();
+		return isContainer(object) && name.startsWith("java.util.") && (name.indexOf('$') > 0 || mayBeReversed(object))
+				&& isMutable(object);
+	}
+
+	// The keys and values of a linked map have one class for both directions.
+	private static boolean mayBeReversed(Object object) {
+		String name = object.getClass().getName();
+		return name.startsWith("java.util.")
+				&& (name.contains("Reverse") || name.startsWith("java.util.LinkedHashMap$"));
+	}
+
+	private static Object reverse(Object view) {
+		return (view instanceof SequencedMap<?, ?> map) ? map.reversed()
+				: (view instanceof SequencedCollection<?> elements) ? elements.reversed() : view;
 	}
 
 	private static boolean refers(@Nullable Object object, @Nullable Object source, Object owner, int depth) {
@@ -143,7 +158,14 @@ final class Views {
 			@Override
 			protected @Nullable Object replaceObject(Object object) {
 				found.add(object);
-				return (object instanceof Serializable && isWrapper(object)) ? object : null;
+				Object next = object;
+				if (mayBeReversed(object)) {
+					// It cannot be serialized, but reversing it again gives what it
+					// shows.
+					next = reverse(object);
+					found.add(next);
+				}
+				return (next instanceof Serializable && isWrapper(next) && !mayBeReversed(next)) ? next : null;
 			}
 
 		}) {

@@ -16,12 +16,21 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import org.junit.jupiter.api.Test;
@@ -68,6 +77,43 @@ class ViewsTests {
 			.withMessageContaining("top");
 		Ranking unrelated = new Ranking(new ArrayList<>(List.of("eve")), all.subList(0, 1));
 		assertThat(StoredValues.readBack(unrelated)).isEqualTo(unrelated);
+	}
+
+	@Test
+	void reversedViewOfAnotherFieldIsRefused() {
+		List<String> list = new ArrayList<>(List.of("a", "b"));
+		for (SequencedCollection<String> all : List.of(list, new LinkedList<>(list), new ArrayDeque<>(list),
+				new CopyOnWriteArrayList<>(list))) {
+			assertCutOff(new History(all, all.reversed()));
+			assertCutOff(new History(all, Collections.unmodifiableCollection(all.reversed())));
+		}
+		SequencedSet<String> set = new LinkedHashSet<>(list);
+		assertCutOff(new Visits(set, set.reversed()));
+		SequencedMap<String, String> map = new LinkedHashMap<>(Map.of("a", "b"));
+		assertCutOff(new Index(map, map.reversed(), List.of()));
+		assertCutOff(new Index(map, Map.of(), map.reversed().values()));
+	}
+
+	@Test
+	void reversedViewOfAnotherListIsStored() {
+		List<String> all = new ArrayList<>(List.of("a", "b"));
+		for (List<String> other : List.of(new ArrayList<>(all), new LinkedList<>(all), List.copyOf(all))) {
+			assertThat(StoredValues.readBack(new History(all, other.reversed())).latest()).containsExactly("b", "a");
+		}
+	}
+
+	private static void assertCutOff(Object value) {
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> StoredValues.readBack(value))
+			.withMessageContaining("refers to 'all'");
+	}
+
+	record History(Collection<String> all, Collection<String> latest) {
+	}
+
+	record Visits(Set<String> all, Set<String> latest) {
+	}
+
+	record Index(Map<String, String> all, Map<String, String> latest, Collection<String> values) {
 	}
 
 	static class Order {
