@@ -111,6 +111,18 @@ final class NavigableKeys<K> extends MapSet<K> implements NavigableSet<K> {
 		return Navigation.keyOrNull(this.map.pollLastEntry());
 	}
 
+	// The JDK asks whether the set is empty first, and returns null if another node then
+	// takes the last key.
+	@Override
+	public K removeFirst() {
+		return Navigation.keyOf(this.map.pollFirstEntry());
+	}
+
+	@Override
+	public K removeLast() {
+		return Navigation.keyOf(this.map.pollLastEntry());
+	}
+
 	@Override
 	public NavigableSet<K> subSet(K from, boolean fromInclusive, K to, boolean toInclusive) {
 		return this.map.subMap(from, fromInclusive, to, toInclusive).navigableKeySet();

@@ -88,6 +88,12 @@ interface Navigation<K, V> extends ConcurrentNavigableMap<K, V> {
 		return keyOf(lastEntry());
 	}
 
+	// The view of the JDK removes through an iterator, so two nodes could get one key.
+	@Override
+	default NavigableSet<K> sequencedKeySet() {
+		return navigableKeySet();
+	}
+
 	@Override
 	default NavigableSet<K> descendingKeySet() {
 		return descendingMap().navigableKeySet();
@@ -112,7 +118,7 @@ interface Navigation<K, V> extends ConcurrentNavigableMap<K, V> {
 		return (entry != null) ? entry.getKey() : null;
 	}
 
-	private K keyOf(Map.@Nullable Entry<K, V> entry) {
+	static <K> K keyOf(Map.@Nullable Entry<K, ?> entry) {
 		if (entry == null) {
 			throw new NoSuchElementException("There is no key");
 		}

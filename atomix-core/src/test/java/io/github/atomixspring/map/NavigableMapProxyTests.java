@@ -151,6 +151,30 @@ class NavigableMapProxyTests {
 	}
 
 	@Test
+	void keyIsRemovedFromAnEndInOneStep() {
+		IntStream.range(0, 5).forEach((i) -> this.map.put(i, -i));
+		int queries = this.session.queried().size();
+		assertThat(this.map.keySet().removeFirst()).isZero();
+		assertThat(this.map.keySet().removeLast()).isEqualTo(4);
+		assertThat(this.map.sequencedKeySet().removeFirst()).isEqualTo(1);
+		assertThat(this.map.reversed().sequencedKeySet().removeFirst()).isEqualTo(3);
+		assertThatExceptionOfType(NoSuchElementException.class).isThrownBy(this.map.headMap(2).keySet()::removeLast);
+		// Another node could take the key between a query and its removal.
+		assertThat(this.session.queried()).hasSize(queries);
+		assertThat(this.other.keySet()).containsExactly(2);
+	}
+
+	@Test
+	void sequencedViewsFollowTheOrderOfTheKeys() {
+		IntStream.range(0, 3).forEach((i) -> this.map.put(i, -i));
+		assertThat(this.map.reversed().keySet()).containsExactly(2, 1, 0);
+		assertThat(this.map.keySet().reversed().getFirst()).isEqualTo(2);
+		assertThat(this.map.sequencedValues().reversed()).containsExactly(-2, -1, 0);
+		assertThat(this.map.headMap(2).sequencedEntrySet().getLast()).isEqualTo(Map.entry(1, -1));
+		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> this.map.putFirst(5, 5));
+	}
+
+	@Test
 	void asynchronousFaceDoesTheSame() {
 		AsyncDistributedNavigableMap<Integer, Integer> async = this.map.async();
 		async.putAll(Map.of(1, 10, 2, 20, 3, 30, 4, 40)).join();
