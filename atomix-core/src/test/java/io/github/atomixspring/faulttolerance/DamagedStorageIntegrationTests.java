@@ -177,10 +177,6 @@ class DamagedStorageIntegrationTests {
 		return Long.parseLong(name.replaceAll(".*_", "").replaceAll("-.*", ""));
 	}
 
-	private static Path last(List<Path> files) {
-		return files.get(files.size() - 1);
-	}
-
 	private static void flip(Path file) throws IOException {
 		try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
 			long middle = content.length() / 2;
@@ -208,8 +204,8 @@ class DamagedStorageIntegrationTests {
 	}
 
 	private long overtake() throws IOException {
-		Path snapshot = last(snapshots());
-		long index = number(last(segments())) + 10_000;
+		Path snapshot = snapshots().getLast();
+		long index = number(segments().getLast()) + 10_000;
 		Path later = snapshot.resolveSibling(snapshot.getFileName().toString().replaceFirst("_.*", "_" + index));
 		Files.move(snapshot, later);
 		Files.delete(sibling(snapshot, ".md5"));
@@ -219,7 +215,7 @@ class DamagedStorageIntegrationTests {
 	@Test
 	void aDamagedLogIsNotTakenForOneThatASnapshotHasOvertaken() throws Exception {
 		overtake();
-		Path segment = last(segments());
+		Path segment = segments().getLast();
 		byte[] content = Files.readAllBytes(segment);
 		content[100] ^= 0x10;
 		Files.write(segment, content);
@@ -231,7 +227,7 @@ class DamagedStorageIntegrationTests {
 	@Test
 	void aLogIsKeptWhileTheSnapshotThatHasOvertakenItIsDamaged() throws Exception {
 		overtake();
-		Path snapshot = last(snapshots());
+		Path snapshot = snapshots().getLast();
 		MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
 		flip(snapshot);
 		List<Path> before = segments();
@@ -273,7 +269,7 @@ class DamagedStorageIntegrationTests {
 
 	@Test
 	void aLogThatLostItsEndIsRefused() throws IOException {
-		Files.delete(last(segments()));
+		Files.delete(segments().getLast());
 		assertRefused(group(), "lost the end");
 	}
 
@@ -312,8 +308,8 @@ class DamagedStorageIntegrationTests {
 
 	@Test
 	void aDamagedSnapshotIsRefused() throws IOException {
-		flip(last(snapshots()));
-		assertRefused(last(snapshots()));
+		flip(snapshots().getLast());
+		assertRefused(snapshots().getLast());
 	}
 
 	@Test
@@ -325,7 +321,7 @@ class DamagedStorageIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "zzz\n", "0123456789abcdef0123456789abcdef *other\n" })
 	void aDamagedDigestOfASnapshotIsMadeAgain(String content) throws Exception {
-		Files.writeString(sibling(last(snapshots()), ".md5"), content);
+		Files.writeString(sibling(snapshots().getLast(), ".md5"), content);
 		assertWhole();
 	}
 
@@ -339,7 +335,7 @@ class DamagedStorageIntegrationTests {
 
 	@Test
 	void whatAnUnfinishedSnapshotLeftIsCleared() throws Exception {
-		Path newest = last(snapshots());
+		Path newest = snapshots().getLast();
 		List<Path> leftovers = new ArrayList<>();
 		leftovers.add(Files.write(newest.resolveSibling("snapshot.9_999999.part"), new byte[] { 1, 2 }));
 		leftovers.add(Files.write(newest.resolveSibling("snapshot.9_999998.md5.tmp"), new byte[] { 1 }));

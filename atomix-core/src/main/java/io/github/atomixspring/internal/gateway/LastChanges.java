@@ -17,9 +17,8 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.lang.ref.WeakReference;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -37,7 +36,7 @@ final class LastChanges {
 	/**
 	 * In the order of their last changes.
 	 */
-	private final Map<PrimitiveId, Long> indexes = new LinkedHashMap<>();
+	private final SequencedMap<PrimitiveId, Long> indexes = new LinkedHashMap<>();
 
 	/**
 	 * Weak, since a state that a snapshot replaces must not stay in the heap.
@@ -76,9 +75,7 @@ final class LastChanges {
 		this.indexes.remove(primitive);
 		this.indexes.put(primitive, index);
 		if (this.indexes.size() > MAX_PRIMITIVES) {
-			Iterator<Long> oldest = this.indexes.values().iterator();
-			this.others = oldest.next();
-			oldest.remove();
+			this.others = this.indexes.sequencedValues().removeFirst();
 		}
 	}
 

@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.election;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -338,9 +337,7 @@ public class LeaderLifecycle
 
 	private void stopAll() {
 		endRetries();
-		List<Lifecycle> reversed = new ArrayList<>(this.lifecycles);
-		Collections.reverse(reversed);
-		for (Lifecycle lifecycle : reversed) {
+		for (Lifecycle lifecycle : this.lifecycles.reversed()) {
 			if (lifecycle.isRunning()) {
 				try {
 					stop(lifecycle);

@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests with virtual threads, which Java has since 21.
+ * Tests with virtual threads.
  */
 class VirtualThreadsTests {
 
@@ -154,8 +154,7 @@ class VirtualThreadsTests {
 	}
 
 	private static void assertVirtual(Set<Thread> threads) {
-		assertThat(threads).isNotEmpty()
-			.allSatisfy((thread) -> assertThat(thread.toString()).startsWith("VirtualThread"));
+		assertThat(threads).isNotEmpty().allMatch(Thread::isVirtual);
 	}
 
 	static class EventRecorder {

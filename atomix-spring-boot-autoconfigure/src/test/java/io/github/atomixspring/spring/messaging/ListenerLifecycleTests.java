@@ -206,8 +206,7 @@ class ListenerLifecycleTests {
 				cluster.replica().topic("paused", String.class).publish("message");
 				Recorder recorder = context.getBean(Recorder.class);
 				await().until(() -> recorder.log.containsAll(List.of("task", "message")));
-				assertThat(recorder.threads).hasSize(2)
-					.allSatisfy((thread) -> assertThat(thread).asString().startsWith("VirtualThread"));
+				assertThat(recorder.threads).hasSize(2).allMatch(Thread::isVirtual);
 				ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
 				configurable.pause();
 				configurable.restart();

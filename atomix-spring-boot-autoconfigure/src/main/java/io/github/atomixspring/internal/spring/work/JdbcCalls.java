@@ -37,7 +37,7 @@ final class JdbcCalls {
 	 * open another connection for the next one.
 	 */
 	static boolean wouldLoseItsConnection(Thread thread) {
-		return thread.getClass().getName().equals("java.lang.VirtualThread") && executes(driverMethods(thread));
+		return thread.isVirtual() && executes(driverMethods(thread));
 	}
 
 	/**
