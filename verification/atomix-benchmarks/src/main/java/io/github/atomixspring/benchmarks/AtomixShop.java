@@ -75,8 +75,8 @@ final class AtomixShop extends Shop {
 			case PUT_ALL, LARGE_PUT_ALL -> putAll(use, map(use));
 			case ITERATION, LARGE_ITERATION -> iteration(use, map(use), map(use)::values);
 			case TOPIC, LARGE_TOPIC -> () -> services.announce(anyArticle(use));
-			case SCHEDULE -> () -> jobs.schedule(anySchedule(), JobSchedule.cron(MONDAYS, ZoneOffset.UTC), "report",
-					anyArticle(use));
+			case SCHEDULE -> schedules((name) -> jobs.schedule(name, JobSchedule.cron(MONDAYS, ZoneOffset.UTC),
+					"report", anyArticle(use)));
 		};
 	}
 

@@ -91,10 +91,10 @@ final class JdbcShop extends Shop {
 				() -> transactions.executeWithoutResult((status) -> this.scheduler.scheduleIfNotExists(
 						this.orders.instance(UUID.randomUUID().toString(), anyArticle(use)), Instant.now()));
 			case LOCAL_HIT -> hits(use, this.context.getBean(Catalog.class));
-			case SCHEDULE -> () -> this.scheduler.schedule(
-					this.reports.schedulableInstance(anySchedule(),
+			case SCHEDULE -> schedules((name) -> this.scheduler.schedule(
+					this.reports.schedulableInstance(name,
 							new Report(new CronSchedule(MONDAYS, ZoneOffset.UTC), anyArticle(use))),
-					ScheduleOptions.WHEN_EXISTS_RESCHEDULE);
+					ScheduleOptions.WHEN_EXISTS_RESCHEDULE));
 			default -> throw new IllegalArgumentException("This shop has no " + use);
 		};
 	}

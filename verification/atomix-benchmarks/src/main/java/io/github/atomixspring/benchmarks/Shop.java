@@ -22,11 +22,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.benchmarks.Workload.Operation;
@@ -53,7 +57,7 @@ abstract class Shop {
 
 	private static final int ARTICLES = 100;
 
-	private static final int SCHEDULES = 1000;
+	private static final int SCHEDULES = 300;
 
 	private final Map<Use, Operation> operations = new EnumMap<>(Use.class);
 
@@ -92,8 +96,19 @@ abstract class Shop {
 		return Article.of(any(ACCOUNTS), use.isLarge());
 	}
 
-	static String anySchedule() {
-		return "report-" + any(SCHEDULES);
+	/**
+	 * Returns an operation that saves a schedule. No two calls have the same name at
+	 * once, which db-scheduler would refuse.
+	 */
+	static Operation schedules(Consumer<String> save) {
+		Queue<String> free = IntStream.range(0, SCHEDULES)
+			.mapToObj((number) -> "report-" + ProcessHandle.current().pid() + "-" + number)
+			.collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+		return () -> {
+			String name = free.remove();
+			save.accept(name);
+			free.add(name);
+		};
 	}
 
 	static Operation hits(Use use, Catalog catalog) {

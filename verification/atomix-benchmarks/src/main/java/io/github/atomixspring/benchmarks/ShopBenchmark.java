@@ -22,11 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -54,6 +56,8 @@ public final class ShopBenchmark {
 	private static final Duration FIRST_CALLS = Duration.ofSeconds(1);
 
 	private final List<ShopCluster> clusters = new CopyOnWriteArrayList<>();
+
+	private final Set<Use> failed = EnumSet.noneOf(Use.class);
 
 	private final ShopOptions options;
 
@@ -105,24 +109,41 @@ public final class ShopBenchmark {
 	private void run(Network network) throws IOException {
 		System.out.println("\n| Work | Condition | Threads | Peer | Calls a second: peer / ours | Ours over the peer "
 				+ "| The release over the peer | CPU µs a call: peer / ours |\n|" + "---|".repeat(8));
-		for (Use use : this.options.uses()) {
+		forEachUse((use) -> {
 			for (ShopCluster cluster : contenders(use)) {
 				// The very first calls would only measure the loading of classes.
 				cluster.run(use, THREADS.get(0), FIRST_CALLS);
 			}
-		}
-		measure("young");
-		for (Use use : this.options.uses()) {
+		});
+		forEachUse((use) -> measure(use, "young"));
+		forEachUse((use) -> {
 			for (ShopCluster cluster : contenders(use)) {
 				if (!cluster.warmUp(use, THREADS.get(0), this.options.warmUp())) {
 					System.err.println("The JIT compiler is still busy with " + use + " in " + cluster.name());
 				}
 			}
-		}
-		measure("warm");
+		});
+		forEachUse((use) -> measure(use, "warm"));
 		if (!this.options.roundTrip().isZero()) {
 			network.setRoundTrip(this.options.roundTrip());
-			measure("round trip of " + Spread.number(network.measureRoundTrip().toNanos() / 1e6) + " ms");
+			String condition = "round trip of " + Spread.number(network.measureRoundTrip().toNanos() / 1e6) + " ms";
+			forEachUse((use) -> measure(use, condition));
+		}
+		if (!this.failed.isEmpty()) {
+			throw new IOException("These uses have failed: " + this.failed);
+		}
+	}
+
+	// A use that fails must not cost the figures of the others.
+	private void forEachUse(Stage stage) {
+		for (Use use : this.options.uses().stream().filter((use) -> !this.failed.contains(use)).toList()) {
+			try {
+				stage.run(use);
+			}
+			catch (IOException ex) {
+				this.failed.add(use);
+				System.err.println("FAILED: " + ex.getMessage());
+			}
 		}
 	}
 
@@ -134,23 +155,21 @@ public final class ShopBenchmark {
 			.collect(Collectors.toCollection(ArrayList::new));
 	}
 
-	private void measure(String condition) throws IOException {
-		for (Use use : this.options.uses()) {
-			for (int threads : THREADS) {
-				Map<String, List<Sample>> samples = new HashMap<>();
-				List<ShopCluster> order = contenders(use);
-				for (int round = 0; round < this.options.rounds(); round++) {
-					Collections.rotate(order, 1);
-					for (ShopCluster cluster : order) {
-						samples.computeIfAbsent(cluster.name(), (name) -> new ArrayList<>())
-							.add(cluster.run(use, threads, this.options.turn()));
-						Turns.awaitQuiet(cluster::processorTimeOfInstances);
-					}
+	private void measure(Use use, String condition) throws IOException {
+		for (int threads : THREADS) {
+			Map<String, List<Sample>> samples = new HashMap<>();
+			List<ShopCluster> order = contenders(use);
+			for (int round = 0; round < this.options.rounds(); round++) {
+				Collections.rotate(order, 1);
+				for (ShopCluster cluster : order) {
+					samples.computeIfAbsent(cluster.name(), (name) -> new ArrayList<>())
+						.add(cluster.run(use, threads, this.options.turn()));
+					Turns.awaitQuiet(cluster::processorTimeOfInstances);
 				}
-				for (Stack peer : use.peers()) {
-					System.out.printf("| %s | %s | %d | %s | %s |%n", use.title(), condition, threads, use.nameOf(peer),
-							compare(samples, peer.name().toLowerCase(Locale.ROOT)));
-				}
+			}
+			for (Stack peer : use.peers()) {
+				System.out.printf("| %s | %s | %d | %s | %s |%n", use.title(), condition, threads, use.nameOf(peer),
+						compare(samples, peer.name().toLowerCase(Locale.ROOT)));
 			}
 		}
 	}
@@ -178,6 +197,15 @@ public final class ShopBenchmark {
 	private synchronized void stop() {
 		this.clusters.forEach(ShopCluster::close);
 		this.clusters.clear();
+	}
+
+	/**
+	 * A part of the run.
+	 */
+	private interface Stage {
+
+		void run(Use use) throws IOException;
+
 	}
 
 }

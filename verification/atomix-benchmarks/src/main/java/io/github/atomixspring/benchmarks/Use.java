@@ -65,7 +65,7 @@ enum Use {
 	/** The same with a large article. */
 	LARGE_TOPIC("A message of 100 kB", Stack.REDISSON),
 
-	/** Saves one of 1,000 schedules with a new argument. */
+	/** Saves one of 900 schedules with a new argument. */
 	SCHEDULE("Saving a stored schedule", Stack.JDBC);
 
 	private final String title;
