@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the compiled tests that depend on other libraries' internals, under the oldest and the newest
+# Runs the compiled tests that depend on other libraries' internals, under the oldest
 # supported Spring Boot. The JPA refresh uses Hibernate's SPI, whose behavior changes even in patch
 # releases. TESTS names other test classes.
 # Usage: scripts/jpa-tests.sh [VERSION_OF_SPRING_BOOT...], after 'mvn test-compile'

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that the compiled classes of the published modules link against the libraries, optional
-# ones included, that the oldest and the newest supported Spring Boot bring.
+# ones included, that the oldest supported Spring Boot brings.
 # Usage: scripts/linkage.sh [VERSION_OF_SPRING_BOOT...], after 'mvn compile'
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -14,7 +14,7 @@ body:
     attributes:
       label: Versions
       description: Of this project, of Spring Boot and of Java
-      placeholder: atomix 0.1.0, Spring Boot 4.1.2, Java 17.0.15
+      placeholder: atomix 0.1.0, Spring Boot 4.2.1, Java 25.0.3
     validations:
       required: true
   - type: input

@@ -16,24 +16,23 @@ jobs:
           subjects=$(git log --no-merges --format=%s "origin/$GITHUB_BASE_REF..HEAD")
           ! grep -E '^.{73}' <<< "$subjects"
   build:
-    name: ${{ matrix.step }} on Java ${{ matrix.java }}
+    name: ${{ matrix.step }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
-        step: [quick_tests, slow_core, slow_modules, faults, boot_versions, release, style]
-        include:
-          - java: 17
-            step: mysql
+        step: [quick_tests, slow_core, slow_modules, faults, boot_versions, release, style, mysql]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: sudo scripts/install-test-packages.sh
         if: matrix.step != 'release' && matrix.step != 'style' && matrix.step != 'mysql'
       - uses: mamba-org/setup-micromamba@v2
@@ -44,7 +43,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure() || cancelled()
         with:
-          name: test-logs-${{ matrix.step }}-java-${{ matrix.java }}
+          name: test-logs-${{ matrix.step }}
           path: |
             **/target/surefire-reports/
             **/target/failsafe-reports/
@@ -52,5 +51,5 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: always() && matrix.step == 'faults'
         with:
-          name: fault-report-java-${{ matrix.java }}
+          name: fault-report
           path: verification/atomix-faults/target/fault-report.html

@@ -18,8 +18,11 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - id: list
         # Naming the shell turns on pipefail.
         shell: bash
@@ -50,8 +53,11 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: sudo scripts/install-test-packages.sh
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.check == 'mysql'

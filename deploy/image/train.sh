@@ -1,6 +1,6 @@
 #!/bin/sh
-# Unpacks the jar of a Spring Boot application and records the classes of its start: as an
-# AOT cache from Java 25 on, as a class data archive before. See docs/production/platforms.md.
+# Unpacks the jar of a Spring Boot application and records the classes of its start in an
+# AOT cache. See docs/production/platforms.md.
 #
 # Start it with the same Java: java @DIRECTORY/java.options -jar DIRECTORY/NAME.jar
 set -eu
@@ -14,19 +14,14 @@ mkdir -p "$2"
 directory=$(cd "$2" && pwd)
 shift 2
 
-if java -XX:+PrintFlagsFinal -version 2>&1 | grep -q AOTCacheOutput; then
-	archive=$directory/classes.aot record=AOTCacheOutput use=AOTCache logs=aot
-else
-	archive=$directory/classes.jsa record=ArchiveClassesAtExit use=SharedArchiveFile logs=cds
-fi
-
+archive=$directory/classes.aot
 rm -f "$archive" "$directory/java.options"
 java -Djarmode=tools -jar "$jar" extract --force --destination "$directory"
 # Java would warn of each class that it leaves out.
-java "-XX:$record=$archive" "-Xlog:$logs*=error" -Dspring.context.exit=onRefresh \
+java "-XX:AOTCacheOutput=$archive" '-Xlog:aot*=error' -Dspring.context.exit=onRefresh \
 	-jar "$directory/$(basename "$jar")" "$@"
 if [ ! -s "$archive" ]; then
 	echo "Java has not written $archive" >&2
 	exit 1
 fi
-echo "\"-XX:$use=$archive\"" > "$directory/java.options"
+echo "\"-XX:AOTCache=$archive\"" > "$directory/java.options"
