@@ -59,6 +59,10 @@ final class ConsoleAccess {
 			.orElseGet(() -> false);
 	}
 
+	boolean isOnLoopback() {
+		return this.onLoopback;
+	}
+
 	/**
 	 * Returns whether a request can only have come from this machine. Its address does
 	 * not show that, since a proxy or a sidecar also calls from there. Nor does a browser

@@ -20,11 +20,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.Principal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -33,6 +35,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.security.web.server.csrf.CsrfToken;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
@@ -50,25 +54,35 @@ class ReactiveConsoleConfiguration {
 
 	private static final String CSRF_TOKEN = "org.springframework.security.web.server.csrf.CsrfToken";
 
+	private static final String LOCAL = ReactiveConsoleConfiguration.class.getName() + ".local";
+
 	@Bean
 	@Order(0)
-	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties,
-			Environment environment) {
-		ConsoleAccess access = new ConsoleAccess(environment);
+	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties) {
 		return routes((properties.isUseManagementPort()) ? null : console).filter((request, next) -> request.principal()
 			.filter(ConsoleAccess::isAuthenticated)
 			.hasElement()
-			.flatMap((user) -> (user || isLocal(access, request)) ? next.handle(request)
-					: send(() -> ConsoleAccess.REFUSAL)));
+			.flatMap((user) -> Mono.deferContextual((context) -> (user || context.hasKey(LOCAL)) ? next.handle(request)
+					: send(() -> ConsoleAccess.REFUSAL))));
 	}
 
-	private static boolean isLocal(ConsoleAccess access, ServerRequest request) {
-		// An address that was taken from the header of a proxy is unresolved.
-		String caller = request.remoteAddress()
+	// The transformer that applies the headers of a proxy hides them from any filter.
+	@Bean
+	HttpHandlerDecoratorFactory atomixConsoleLocalRequests(Environment environment) {
+		ConsoleAccess access = new ConsoleAccess(environment);
+		return (handler) -> (!access.isOnLoopback()) ? handler : (request, response) -> {
+			Context mark = isLocal(access, request) ? Context.of(LOCAL, true) : Context.empty();
+			return handler.handle(request, response).contextWrite(mark);
+		};
+	}
+
+	private static boolean isLocal(ConsoleAccess access, ServerHttpRequest request) {
+		// An address that the server has taken from the header of a proxy is unresolved.
+		String caller = Optional.ofNullable(request.getRemoteAddress())
 			.map(InetSocketAddress::getAddress)
 			.map(InetAddress::getHostAddress)
 			.orElse(null);
-		return access.isLocal(caller, request.uri().getHost(), request.headers().asHttpHeaders()::containsHeader);
+		return access.isLocal(caller, request.getURI().getHost(), request.getHeaders()::containsHeader);
 	}
 
 	/**
