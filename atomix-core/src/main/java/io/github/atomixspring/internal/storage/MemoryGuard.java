@@ -130,6 +130,11 @@ class MemoryGuard {
 	 */
 	private long admitted;
 
+	/**
+	 * What the last bulk write needed, if it was refused right after a collection.
+	 */
+	private long refused = Long.MAX_VALUE;
+
 	private boolean requested;
 
 	private long lastRequest;
@@ -199,21 +204,28 @@ class MemoryGuard {
 		long needed = bytes + Math.min(COPIES * bytes, use.max() / SHARE_OF_COPIES);
 		// The young generation may have the caller's copy, and the latest bulk writes.
 		long mostUsed = use.used() + bytes + this.admitted;
-		// A caller that repeats a refused write must not cause one collection after
-		// another.
-		if (mostUsed + needed > ceiling(use) && (liveWithoutRecords(use) + needed <= ceiling(use)
-				|| this.nanoClock.getAsLong() - this.lastRequest >= this.pause)) {
+		if (mostUsed + needed > ceiling(use) && (needed <= free(use) || !repeatsRefusedWrite(needed))) {
 			collect();
 			use = read();
 			updateStatus(use);
+			this.refused = (needed <= free(use)) ? Long.MAX_VALUE : needed;
 		}
-		long free = Math.max(0, ceiling(use) - liveWithoutRecords(use));
+		long free = free(use);
 		this.admitted += (needed <= free) ? bytes : 0;
 		return (needed <= free) ? null
 				: "Nothing was written, because the write needs about " + StorageGuard.megabytes(needed)
 						+ " of heap, and instance '" + this.node + "' has " + StorageGuard.megabytes(free)
 						+ " left below the " + this.percent + " % of atomix.memory.max-heap-use: write less, "
 						+ "remove data, or give it a larger heap (-Xmx)";
+	}
+
+	// Such a caller must not cause one collection after another.
+	private boolean repeatsRefusedWrite(long needed) {
+		return needed > this.refused / 2 && this.nanoClock.getAsLong() - this.lastRequest < this.pause;
+	}
+
+	private long free(HeapUse use) {
+		return Math.max(0, ceiling(use) - liveWithoutRecords(use));
 	}
 
 	private long limit(HeapUse use) {

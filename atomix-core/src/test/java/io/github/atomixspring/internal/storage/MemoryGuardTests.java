@@ -364,6 +364,28 @@ class MemoryGuardTests {
 	}
 
 	@Test
+	void bulkWriteIsNotRefusedForDataThatHasJustBeenRemoved() {
+		this.heap.garbage = 900;
+		this.heap.live = 700;
+		level();
+		this.heap.live = 100;
+		this.heap.garbage = 600;
+		assertThat(this.guard.refusalOf(100)).isNull();
+	}
+
+	@Test
+	void repeatedBulkWriteCausesOneCollectionAndAMuchSmallerOneAnother() {
+		levelAt(700);
+		assertThat(this.guard.refusalOf(500)).contains("write less");
+		this.heap.live = 100;
+		this.heap.garbage = 600;
+		assertThat(this.guard.refusalOf(500)).isNotNull();
+		assertThat(this.guard.refusalOf(499)).isNotNull();
+		assertThat(this.heap.collections).isOne();
+		assertThat(this.guard.refusalOf(100)).isNull();
+	}
+
+	@Test
 	void theHeapOfThisJvmIsMeasured() {
 		OldGenerationProbe real = new OldGenerationProbe();
 		byte[][] kept = new byte[64][];
