@@ -70,9 +70,8 @@ class FollowerTripwireTests extends AbstractServerTripwireTests {
 		try (AutoCloseableLock lock = ((SegmentedRaftLog) log()).readLock()) {
 			appending.start();
 			await().until(() -> isExecuting(appending, "RaftLogBase.writeLock"));
-			assertThat(
-					ManagementFactory.getThreadMXBean().getThreadInfo(new long[] { appending.getId() }, true, false)[0]
-						.getLockedMonitors())
+			assertThat(ManagementFactory.getThreadMXBean()
+				.getThreadInfo(new long[] { appending.threadId() }, true, false)[0].getLockedMonitors())
 				.extracting(MonitorInfo::getClassName)
 				.doesNotContain(this.division.getClass().getName());
 			RequestVoteReplyProto vote = this.server.requestVote(RequestVoteRequestProto.newBuilder()

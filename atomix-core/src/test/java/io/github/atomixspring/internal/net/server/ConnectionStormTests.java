@@ -128,7 +128,8 @@ class ConnectionStormTests {
 		Socket left = begin("\026");
 		left.shutdownOutput();
 		this.sockets.get(0).close();
-		assertThat(left.getInputStream().read()).isEqualTo(-1);
+		// It may have been pinged while it waited.
+		left.getInputStream().readAllBytes();
 		assertThat(this.threads).hasValue(HandshakeQueue.MAX_TURNS);
 	}
 
