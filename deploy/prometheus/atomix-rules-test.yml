@@ -54,22 +54,14 @@ tests:
     input_series:
       - {series: 'atomix_jobs_running_seconds{name="hung"}', values: 0+60x180}
       - {series: 'atomix_jobs_running_seconds{name="long"}', values: 0+60x60 0+60x60 0+60x60}
-      - {series: 'atomix_tasks{queue="unobserved",state="running"}', values: 1x180}
-      - {series: 'atomix_tasks_attempts_seconds_count{queue="unobserved"}', values: 7x180}
-      - {series: 'atomix_task_process_active_seconds_max{queue="one-of-many"}', values: 0+60x180}
-      - {series: 'atomix_tasks_attempts_seconds_count{queue="one-of-many"}', values: 0+9x180}
-      - {series: 'atomix_tasks{queue="long",state="running"}', values: 1x180}
-      - {series: 'atomix_task_process_active_seconds_max{queue="long"}', values: 0+60x60 0+60x60 0+60x60}
-      - {series: 'atomix_tasks_attempts_seconds_count{queue="long"}', values: 0x60 1x60 2x60}
-      - {series: 'atomix_tasks{queue="rare",state="running"}', values: 0x130 1x50}
-      - {series: 'atomix_tasks_attempts_seconds_count{queue="rare"}', values: 0x180}
+      - {series: 'atomix_tasks_running_seconds{queue="hung"}', values: 0+60x180}
+      - {series: 'atomix_tasks_running_seconds{queue="long"}', values: 0+60x60 0+60x60 0+60x60}
     promql_expr_test:
       - expr: count by (alertname, name, queue) (last_over_time(ALERTS{alertstate="firing"}[3h]))
         eval_time: 3h
         exp_samples:
           - {labels: '{alertname="AtomixJobStuck",name="hung"}', value: 1}
-          - {labels: '{alertname="AtomixTaskStuck",queue="unobserved"}', value: 1}
-          - {labels: '{alertname="AtomixTaskStuck",queue="one-of-many"}', value: 1}
+          - {labels: '{alertname="AtomixTaskStuck",queue="hung"}', value: 1}
 
   - name: The first failed operations alert, but not again after a failed scrape
     interval: 1m

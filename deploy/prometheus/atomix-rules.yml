@@ -36,15 +36,8 @@ groups:
         annotations:
           summary: A run of the job {{ $labels.name }} has lasted for two hours. Take a thread dump, and give the job a timeout.
 
-      # The first line needs observations. The others find a queue that stands still without them.
       - alert: AtomixTaskStuck
-        expr: |
-          max by (namespace, job, queue) (atomix_task_process_active_seconds_max) > 2 * 3600
-          or (
-            min_over_time(max by (namespace, job, queue) (atomix_tasks{state="running"})[2h:1m]) > 0
-            and max by (namespace, job, queue) (atomix_tasks{state="running"} offset 2h) > 0
-            and sum by (namespace, job, queue) (increase(atomix_tasks_attempts_seconds_count[2h])) == 0
-          )
+        expr: max by (namespace, job, queue) (atomix_tasks_running_seconds) > 2 * 3600
         labels: {severity: warning}
         annotations:
           summary: A task of the queue {{ $labels.queue }} has been running for two hours. Take a thread dump, and give the listener a timeout.

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheMetricsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
@@ -39,8 +38,6 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
 import io.micrometer.core.instrument.Meter;
-import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
-import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -69,7 +66,6 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 	private static ApplicationMeters collect() {
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 		AtomicReference<ApplicationMeters> result = new AtomicReference<>();
-		ObservationRegistry observations = ObservationRegistry.create();
 		new ApplicationContextRunner()
 			.withConfiguration(NodeAutoConfigurations.with(MetricsAutoConfiguration.class,
 					AtomixMetricsAutoConfiguration.class, AtomixElectionMetricsAutoConfiguration.class,
@@ -80,7 +76,6 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 					"atomix.cache.local.enabled=true", "atomix.metrics.ratis=false",
 					"management.metrics.use-global-registry=false")
 			.withBean(PrometheusMeterRegistry.class, () -> registry)
-			.withBean(ObservationRegistry.class, () -> observations)
 			.withBean(MemoryRegistry.class)
 			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withBean(ConcurrentMapCacheManager.class)
@@ -96,11 +91,6 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 				}
 				Map<String, Meter.Id> byName = new TreeMap<>();
 				registry.forEachMeter((meter) -> byName.put(meter.getId().getName(), meter.getId()));
-				// An alert also uses a meter that Spring Boot makes of an observation.
-				observations.observationConfig()
-					.observationHandler(DefaultMeterObservationHandler.builder(registry).build());
-				context.getBean(Atomix.class).taskQueue("mails", String.class).submit("mail");
-				await().until(() -> registry.find("atomix.task.process").timer() != null);
 				result.set(new ApplicationMeters(byName, registry.scrape()));
 			});
 		return result.get();

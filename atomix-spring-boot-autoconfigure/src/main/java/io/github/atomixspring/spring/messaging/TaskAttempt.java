@@ -71,6 +71,8 @@ final class TaskAttempt<T> {
 
 	private long startedAt;
 
+	private @Nullable Registration running;
+
 	private volatile boolean begun;
 
 	private volatile @Nullable Throwable failure;
@@ -241,6 +243,7 @@ final class TaskAttempt<T> {
 		TaskAttemptObserver observer = context.observer();
 		if (observer != null) {
 			this.startedAt = context.scheduler().nanoTime();
+			this.running = observer.running(this.setup.queue(), this::ageNanos);
 			if (this.task.delivery().dueAt() > 0) {
 				observer.started(this.setup.queue(),
 						Math.max(0, context.scheduler().wallMillis() - this.task.delivery().dueAt()));
@@ -249,6 +252,10 @@ final class TaskAttempt<T> {
 		if (context.observations() != null) {
 			this.observation = context.observations().start(this.setup, this.task);
 		}
+	}
+
+	private long ageNanos() {
+		return this.setup.context().scheduler().nanoTime() - this.startedAt;
 	}
 
 	private void recordEnd(Settlement settlement) {
@@ -260,8 +267,9 @@ final class TaskAttempt<T> {
 			outcome = this.task.isExpired() ? Outcome.TIMED_OUT : Outcome.FAILED;
 		}
 		TaskAttemptObserver observer = this.setup.context().observer();
-		if (observer != null) {
-			observer.ended(this.setup.queue(), outcome, this.setup.context().scheduler().nanoTime() - this.startedAt);
+		if (observer != null && this.running != null) {
+			this.running.close();
+			observer.ended(this.setup.queue(), outcome, ageNanos());
 		}
 		if (this.observation != null) {
 			this.observation.stop(outcome.tag(), error);

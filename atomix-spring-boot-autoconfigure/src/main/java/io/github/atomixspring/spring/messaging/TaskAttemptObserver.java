@@ -17,6 +17,9 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.Locale;
+import java.util.function.LongSupplier;
+
+import io.github.atomixspring.primitive.Registration;
 
 /**
  * A bean that is told of the attempts of this instance's task listeners.
@@ -27,6 +30,12 @@ interface TaskAttemptObserver {
 	 * Called when an attempt begins, if it is known when it was due.
 	 */
 	void started(String queue, long lateMillis);
+
+	/**
+	 * Counts an attempt as running, until the result is closed.
+	 * @param nanos returns how long it has run
+	 */
+	Registration running(String queue, LongSupplier nanos);
 
 	void ended(String queue, Outcome outcome, long nanos);
 

@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.messaging;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -29,8 +31,10 @@ import java.util.stream.Stream;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskRetryCounts;
+import io.github.atomixspring.primitive.Registration;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -40,6 +44,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 
 	private final Map<String, Map<MeterRegistry, Timers>> timers = new ConcurrentHashMap<>();
+
+	private final Map<String, Set<LongSupplier>> ages = new ConcurrentHashMap<>();
 
 	private final TaskQueueMonitor monitor;
 
@@ -69,6 +75,10 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 			lastKnown("atomix.tasks.failing", queue, () -> this.monitor.retries(queue).map(TaskRetryCounts::failing))
 				.description("Retrying tasks with three or more failed attempts")
 				.register(registry);
+			TimeGauge.builder("atomix.tasks.running", () -> oldestAge(queue), TimeUnit.NANOSECONDS)
+				.description("Age of the oldest attempt in progress on this instance, or 0")
+				.tag("queue", queue)
+				.register(registry);
 			timers(queue).put(registry, Timers.register(registry, queue));
 		});
 	}
@@ -76,6 +86,21 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 	@Override
 	public void started(String queue, long lateMillis) {
 		timers(queue).values().forEach((each) -> each.lateness().record(lateMillis, TimeUnit.MILLISECONDS));
+	}
+
+	@Override
+	public Registration running(String queue, LongSupplier nanos) {
+		Set<LongSupplier> running = ages(queue);
+		running.add(nanos);
+		return () -> running.remove(nanos);
+	}
+
+	private long oldestAge(String queue) {
+		return ages(queue).stream().mapToLong(LongSupplier::getAsLong).max().orElse(0);
+	}
+
+	private Set<LongSupplier> ages(String queue) {
+		return this.ages.computeIfAbsent(queue, (absent) -> ConcurrentHashMap.newKeySet());
 	}
 
 	@Override

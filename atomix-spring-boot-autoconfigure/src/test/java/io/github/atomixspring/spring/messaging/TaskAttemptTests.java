@@ -34,6 +34,7 @@ import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -284,6 +285,32 @@ class TaskAttemptTests {
 			await().untilAsserted(() -> assertThat(output.getAll().lines())
 				.anyMatch((line) -> line.contains("'failed\\x{202e}\\'$1'") && line.contains("blocked")));
 		});
+	}
+
+	@Test
+	void meterTellsTheAgeOfAnAttemptWhileOthersEnd() {
+		CompletableFuture<Void> proceed = new CompletableFuture<>();
+		application(Untimed.class, (task) -> task.value().equals("slow") ? proceed : null).run((context) -> {
+			MeterRegistry meters = new SimpleMeterRegistry();
+			context.getBean("atomixTaskMetrics", MeterBinder.class).bindTo(meters);
+			TimeGauge age = meters.get("atomix.tasks.running").tag("queue", this.name).timeGauge();
+			assertThat(age.value()).isZero();
+			this.queue.submit("slow");
+			double before = await().until(age::value, (value) -> value > 0);
+			this.queue.submitAndAwait("quick");
+			assertThat(age.value()).isGreaterThan(before);
+			proceed.complete(null);
+			await().until(() -> age.value() == 0);
+		});
+	}
+
+	record Untimed(Work work) {
+
+		@TaskListener(queue = "${queue}", concurrency = "2")
+		CompletableFuture<?> handle(Task<String> task) {
+			return this.work.apply(task);
+		}
+
 	}
 
 	interface Work extends Function<Task<String>, CompletableFuture<?>> {
