@@ -21,7 +21,6 @@ import io.github.atomixspring.internal.spring.ConditionalOnSwitch;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -45,7 +44,8 @@ public final class AtomixTasksAutoConfiguration {
 	}
 
 	/**
-	 * What needs the actuator.
+	 * What needs the actuator. No condition here names an exposure, because Spring Boot
+	 * 4.0.0 loads that enum to read this class, and fails without the actuator.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
@@ -60,7 +60,7 @@ public final class AtomixTasksAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+		@ConditionalOnAvailableEndpoint
 		TasksEndpointWebExtension atomixTasksEndpointWebExtension(TasksEndpoint endpoint) {
 			return new TasksEndpointWebExtension(endpoint);
 		}

@@ -36,7 +36,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -123,7 +122,8 @@ public final class AtomixJobsAutoConfiguration {
 	}
 
 	/**
-	 * What needs the actuator.
+	 * What needs the actuator. No condition here names an exposure, because Spring Boot
+	 * 4.0.0 loads that enum to read this class, and fails without the actuator.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
@@ -138,7 +138,7 @@ public final class AtomixJobsAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+		@ConditionalOnAvailableEndpoint
 		JobsEndpointWebExtension atomixJobsEndpointWebExtension(JobsEndpoint endpoint) {
 			return new JobsEndpointWebExtension(endpoint);
 		}
@@ -150,7 +150,7 @@ public final class AtomixJobsAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-	@ConditionalOnAvailableEndpoint(endpoint = WorkTransferEndpoint.class, exposure = EndpointExposure.WEB)
+	@ConditionalOnAvailableEndpoint(WorkTransferEndpoint.class)
 	@Import(AtomixPropertiesConfiguration.class)
 	static class TransferEndpointConfiguration {
 
