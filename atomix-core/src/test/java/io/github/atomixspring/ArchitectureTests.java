@@ -67,6 +67,10 @@ class ArchitectureTests {
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.importPackages(BASE);
 
+	private static final Pattern IN_THE_COMMON_POOL = Pattern
+		.compile("java.util.concurrent.Complet\\w+.(\\w+Async|delayedExecutor)\\((?!.*Executor).*"
+				+ "|java.net.http.HttpClient.sendAsync.*");
+
 	private static final Pattern TIME_OF_THE_JVM = Pattern.compile(String.join("|",
 			"java.lang.System.(nanoTime|currentTimeMillis)", "java.lang.Math.random", "java.time.\\w+.now\\(\\)",
 			"java.time.Clock.system", "java.util.(Random|SplittableRandom|Timer).<init>", "java.util.UUID.randomUUID",
@@ -79,6 +83,17 @@ class ArchitectureTests {
 	private static final Map<Class<?>, Set<String>> EVENT_TYPES = Map.of(GroupEvent.class,
 			Set.of("JOINED", "LEFT", "STATUS", "METADATA", "RESYNC"), LeadershipEvent.class,
 			Set.of("CHANGED", "SUSPENDED", "RESYNC"));
+
+	@Test
+	void nothingWaitsForTheCommonPool() {
+		// With two CPUs it has one thread, which the application may block.
+		noClasses().that()
+			.doNotHaveSimpleName("WaitStage")
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("it runs in the common pool",
+					(access) -> IN_THE_COMMON_POOL.matcher(access.getTarget().getFullName()).matches()))
+			.check(CLASSES);
+	}
 
 	@Test
 	void dependenciesPointDownwards() {

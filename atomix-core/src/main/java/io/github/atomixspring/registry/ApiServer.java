@@ -25,11 +25,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -117,7 +118,11 @@ final class ApiServer {
 			throw new RegistryException(
 					"Status " + last.status() + " from " + this + ", which has asked for a pause (Retry-After)", null);
 		}
-		Future<HttpResponse<String>> response = client().sendAsync(request.build(), BodyHandlers.ofString());
+		HttpClient sender = client();
+		// The answer of sendAsync would have to pass through the common pool.
+		FutureTask<HttpResponse<String>> response = new FutureTask<>(
+				() -> sender.send(request.build(), BodyHandlers.ofString()));
+		DaemonThreads.PER_TASK.execute(response);
 		try {
 			// The timeout of a request would end with the headers of the answer.
 			return parse(response.get(this.timeout.toMillis(), TimeUnit.MILLISECONDS));

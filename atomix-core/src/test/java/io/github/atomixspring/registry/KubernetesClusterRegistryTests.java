@@ -27,6 +27,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -198,6 +202,25 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 		assertThat(leasesOfKeys("shop")).hasSize(2);
 		try (AtomixClient client = AtomixClient.builder().registry(this.registry).build()) {
 			client.start();
+		}
+	}
+
+	@Test
+	void answersWhileTheApplicationBlocksTheCommonPool() throws InterruptedException {
+		CountDownLatch blocked = new CountDownLatch(ForkJoinPool.getCommonPoolParallelism());
+		Semaphore end = new Semaphore(0);
+		try {
+			for (int i = 0; i < ForkJoinPool.getCommonPoolParallelism(); i++) {
+				CompletableFuture.runAsync(() -> {
+					blocked.countDown();
+					end.acquireUninterruptibly();
+				});
+			}
+			blocked.await();
+			assertThat(this.registry.read("shop")).isNull();
+		}
+		finally {
+			end.release(ForkJoinPool.getCommonPoolParallelism());
 		}
 	}
 

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.consensus.Standstill;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.log.LogAge;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.slf4j.Logger;
@@ -112,8 +113,9 @@ final class Downtimes {
 		Supplier<CompletableFuture<NodeDescription>> call = () -> this.context.client()
 			.describe(this.context.memberList().member(peer), this.context.view().requestWithoutMembers(), TIMEOUT);
 		return call.get()
-			.exceptionallyCompose(
-					(failure) -> this.context.scheduler().delay(RETRY_PAUSE).thenComposeAsync((elapsed) -> call.get()));
+			.exceptionallyCompose((failure) -> this.context.scheduler()
+				.delay(RETRY_PAUSE)
+				.thenComposeAsync((elapsed) -> call.get(), DaemonThreads.PER_TASK));
 	}
 
 }

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -182,7 +183,7 @@ final class MemberChangeCoordinator {
 		private void retry(String reason) {
 			if (remaining() > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
 				MemberChangeCoordinator.this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
-					.thenRunAsync(this::next)
+					.thenRunAsync(this::next, DaemonThreads.PER_TASK)
 					.exceptionally(this::failed);
 			}
 			else if (this.begun) {

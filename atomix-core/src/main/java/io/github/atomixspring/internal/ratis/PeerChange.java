@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
 import io.github.atomixspring.internal.ratis.replication.Replication;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -103,7 +104,7 @@ final class PeerChange {
 		// there. Needed up to Ratis 3.3.1.
 		return change
 			.handleAsync((done, failure) -> (failure != null) ? failed(AtomixException.unwrap(failure))
-					: CompletableFuture.<Void>completedFuture(null))
+					: CompletableFuture.<Void>completedFuture(null), DaemonThreads.PER_TASK)
 			.thenCompose((outcome) -> outcome);
 	}
 
@@ -122,7 +123,7 @@ final class PeerChange {
 				Replication.of(this.division).checkNewPeers(this.division);
 			}
 			watchNewPeers(change);
-		}).exceptionally((failure) -> {
+		}, DaemonThreads.PER_TASK).exceptionally((failure) -> {
 			logger.warn("{} cannot watch its change of members", this.division.getMemberId(), failure);
 			return null;
 		});
@@ -134,7 +135,7 @@ final class PeerChange {
 		}
 		// Check again later: a peer is also without an appender for a moment while Ratis
 		// restarts that.
-		return nextCheck().thenApplyAsync((elapsed) -> peersWithoutAppender())
+		return nextCheck().thenApplyAsync((elapsed) -> peersWithoutAppender(), DaemonThreads.PER_TASK)
 			.thenCompose(
 					(peersWithoutAppender) -> (peersWithoutAppender.isEmpty()) ? CompletableFuture.completedFuture(null)
 							: stepDown("a change of members failed, after which the leader sent nothing to "

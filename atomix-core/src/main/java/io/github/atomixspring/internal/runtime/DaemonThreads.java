@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.runtime;
 
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 
@@ -26,6 +27,12 @@ import java.util.concurrent.ThreadFactory;
  * of whichever caller happened to start them.
  */
 public final class DaemonThreads {
+
+	/**
+	 * Gives each task a new thread, for rare steps. They must not wait in the common
+	 * pool, whose threads the application may block.
+	 */
+	public static final Executor PER_TASK = (task) -> named("atomix-step").newThread(task).start();
 
 	private DaemonThreads() {
 	}

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -172,7 +173,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 				// Those in line share an outage instead of waiting it out one by one. In
 				// another thread, since the line may be longer than the stack is deep.
 				Throwable reason = AtomixException.unwrap(ex);
-				turn.completeAsync(() -> (reason instanceof UnavailableException) ? reason : null);
+				turn.completeAsync(() -> (reason instanceof UnavailableException) ? reason : null,
+						DaemonThreads.PER_TASK);
 				result.completeExceptionally(reason);
 			});
 		return result;

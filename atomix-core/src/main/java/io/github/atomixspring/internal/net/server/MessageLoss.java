@@ -27,6 +27,7 @@ import java.util.function.Function;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.internal.net.WireService;
 import io.github.atomixspring.internal.net.calls.CallHandler;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +112,8 @@ final class MessageLoss {
 
 	private void checkSoon() {
 		if (this.checking.compareAndSet(false, true)) {
-			CompletableFuture.delayedExecutor(CHECK_MILLIS, TimeUnit.MILLISECONDS).execute(this::check);
+			CompletableFuture.delayedExecutor(CHECK_MILLIS, TimeUnit.MILLISECONDS, DaemonThreads.PER_TASK)
+				.execute(this::check);
 		}
 	}
 

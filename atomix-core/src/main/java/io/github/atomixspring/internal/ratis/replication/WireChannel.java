@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WireChannel implements FollowerChannel, FrameHandler {
 
-	private static final Executor IDLE_TIMEOUT = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
+	private static final Executor IDLE_TIMEOUT = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS,
+			DaemonThreads.PER_TASK);
 
 	private final PendingReplies<Long> termReplies = new PendingReplies<>();
 

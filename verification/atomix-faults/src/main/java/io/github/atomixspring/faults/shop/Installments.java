@@ -86,7 +86,7 @@ public class Installments {
 			long id = pay();
 			TransactionSynchronizationManager.registerSynchronization(new Hang(() -> committed.complete(id)));
 			return id;
-		})).applyToEither(committed, Function.identity());
+		}), (task) -> Thread.ofPlatform().start(task)).applyToEither(committed, Function.identity());
 	}
 
 	private long submit(TaskOptions options) {
