@@ -37,6 +37,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
@@ -258,7 +259,7 @@ final class ExtendedIntrospector extends StateIntrospector {
 	/**
 	 * Has the annotation that a sealed type gets if it has none.
 	 */
-	@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+	@JsonTypeInfo(use = Id.SIMPLE_NAME)
 	private interface SealedDefaults {
 
 	}

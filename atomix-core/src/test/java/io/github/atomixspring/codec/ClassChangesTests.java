@@ -22,8 +22,10 @@ import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.atomixspring.codec.EverydayClasses.Told;
 import io.github.atomixspring.codec.EverydayClasses.WithFormerGetter;
@@ -43,7 +45,7 @@ class ClassChangesTests {
 	@Test
 	void renamedFieldIsUnreadable() {
 		@JsonIgnoreProperties(ignoreUnknown = true)
-		@JsonInclude(JsonInclude.Include.NON_NULL)
+		@JsonInclude(Include.NON_NULL)
 		record Lenient(String recipient, String text) {
 		}
 		for (Class<?> type : List.of(Mail.class, Bean.class, Lenient.class, WithFormerGetter.class, Wrapping.class)) {
@@ -53,7 +55,7 @@ class ClassChangesTests {
 
 	@Test
 	void renamedFieldIsFoundAtAnyDepth() {
-		record Outbox(Map<String, List<Message>> mails, @JsonFormat(shape = JsonFormat.Shape.STRING) int size) {
+		record Outbox(Map<String, List<Message>> mails, @JsonFormat(shape = Shape.STRING) int size) {
 		}
 		String mails = "'mails':{'a':[{'@type':'Mail','to':'secret','text':'Hi'}]}";
 		assertUnreadable(Outbox.class, "{" + mails + ",'size':1}");

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonCreator.Mode;
 import io.github.atomixspring.codec.ReleasedKeys.Invoice;
 import io.github.atomixspring.codec.ReleasedKeys.MaskedCard;
 import io.github.atomixspring.codec.ReleasedKeys.Ranking;
@@ -292,7 +293,7 @@ class KeyEqualityTests {
 			this.code = code;
 		}
 
-		@JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+		@JsonCreator(mode = Mode.PROPERTIES)
 		static Shared of(int code) {
 			return ALL.get(code);
 		}

@@ -35,8 +35,10 @@ import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -62,7 +64,7 @@ class LostStateTests {
 
 	@Test
 	void readOnlyPropertyComesBack() {
-		record Account(String name, @JsonProperty(access = JsonProperty.Access.READ_ONLY) long id) {
+		record Account(String name, @JsonProperty(access = Access.READ_ONLY) long id) {
 		}
 		assertThat(StoredValues.readBack(new Account("ann", 7))).isEqualTo(new Account("ann", 7));
 	}
@@ -97,7 +99,7 @@ class LostStateTests {
 
 	@Test
 	void inclusionRulesLoseNothing() {
-		record Card(String number, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
+		record Card(String number, @JsonInclude(Include.NON_EMPTY) List<String> notes,
 				@JsonSetter(nulls = Nulls.AS_EMPTY) @Nullable List<String> tags) {
 		}
 		Card card = new Card("4711", List.of(), null);

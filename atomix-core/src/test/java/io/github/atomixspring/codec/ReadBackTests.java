@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import com.google.common.collect.ArrayListMultimap;
 import io.github.atomixspring.codec.EverydayClasses.Claims;
 import io.github.atomixspring.codec.EverydayClasses.Company;
@@ -253,7 +254,7 @@ class ReadBackTests {
 	@Entity
 	public static class Account extends Identified {
 
-		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		@JsonProperty(access = Access.WRITE_ONLY)
 		public @Nullable String pin;
 
 		@JsonIgnore

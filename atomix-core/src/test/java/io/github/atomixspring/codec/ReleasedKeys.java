@@ -41,11 +41,14 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import com.fasterxml.jackson.annotation.Nulls;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -203,10 +206,10 @@ public final class ReleasedKeys {
 
 	}
 
-	record Account(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Nullable String password) {
+	record Account(String name, @JsonProperty(access = Access.WRITE_ONLY) @Nullable String password) {
 	}
 
-	record StoredAccount(String name, @Stored @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+	record StoredAccount(String name, @Stored @JsonProperty(access = Access.WRITE_ONLY) String password) {
 	}
 
 	record Order(String tenant, long number) {
@@ -335,7 +338,7 @@ public final class ReleasedKeys {
 
 	}
 
-	record Numbered(String name, @JsonProperty(access = JsonProperty.Access.READ_ONLY) long id) {
+	record Numbered(String name, @JsonProperty(access = Access.READ_ONLY) long id) {
 	}
 
 	@JsonIgnoreProperties(value = "created", allowGetters = true)
@@ -355,7 +358,7 @@ public final class ReleasedKeys {
 	record Card(@JsonSerialize(using = LostStateTests.Masking.class) String number) {
 	}
 
-	record Notes(@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {
+	record Notes(@JsonInclude(Include.NON_EMPTY) List<String> notes) {
 	}
 
 	record Tags(@JsonSetter(nulls = Nulls.AS_EMPTY) @Nullable List<String> tags) {
@@ -383,7 +386,7 @@ public final class ReleasedKeys {
 	record Drawing(@Nullable Shape first, Set<Shape> all) {
 	}
 
-	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+	@JsonTypeInfo(use = Id.NAME, property = "kind")
 	@JsonSubTypes(@JsonSubTypes.Type(value = Dog.class, name = "dog"))
 	sealed interface Animal {
 

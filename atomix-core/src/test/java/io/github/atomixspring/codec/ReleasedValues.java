@@ -48,6 +48,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
@@ -224,7 +225,7 @@ public final class ReleasedValues {
 
 	}
 
-	record Filtered(@JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoText.class) String password) {
+	record Filtered(@JsonInclude(value = Include.CUSTOM, valueFilter = NoText.class) String password) {
 
 	}
 

@@ -24,6 +24,7 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 
 import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.annotation.DurationFormat.Style;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -49,7 +50,7 @@ class ReminderController {
 	@PutMapping
 	@ResponseStatus(HttpStatus.ACCEPTED)
 	void set(@PathVariable String name,
-			@RequestParam(defaultValue = "10s") @DurationFormat(style = DurationFormat.Style.SIMPLE) Duration in,
+			@RequestParam(defaultValue = "10s") @DurationFormat(style = Style.SIMPLE) Duration in,
 			@RequestParam(defaultValue = "false") boolean fail) {
 		this.reminders.submit(new Reminder(name, fail), TaskOptions.after(in).withKey(name));
 	}

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,13 +80,13 @@ class TakeoverModelTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	@EnumSource(mode = Mode.EXCLUDE, names = "NONE")
 	void eachRuleForLeavingNodesIsNeeded(LeavingModel.Flaw flaw) {
 		assertThat(LeavingModel.search(flaw).violation()).isNotNull();
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	@EnumSource(mode = Mode.EXCLUDE, names = "NONE")
 	void eachRuleIsNeeded(Flaw flaw) {
 		assertThat(search(flaw).violation()).isNotNull();
 	}

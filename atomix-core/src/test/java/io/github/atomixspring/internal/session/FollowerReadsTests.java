@@ -45,6 +45,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,7 +148,7 @@ class FollowerReadsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "RUNNING", mode = EnumSource.Mode.EXCLUDE)
+	@EnumSource(names = "RUNNING", mode = Mode.EXCLUDE)
 	void divisionThatDoesNotRunReportsNoTerm(LifeCycle.State state) {
 		given(this.follower.info.getLifeCycleState()).willReturn(state);
 		assertThat(read()).isNotDone();

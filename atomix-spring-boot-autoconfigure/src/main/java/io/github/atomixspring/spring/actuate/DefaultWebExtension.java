@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -75,9 +76,7 @@ class DefaultWebExtension extends AtomixEndpointWebExtension {
 	 * Adds a field to the JSON of {@link AtomixDescriptor}, a record that cannot grow.
 	 */
 	record ClusterDescriptor(@JsonUnwrapped AtomixDescriptor cluster,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RestoreDescriptor restore)
-			implements
-				OperationResponseBody {
+			@JsonInclude(Include.NON_NULL) @Nullable RestoreDescriptor restore) implements OperationResponseBody {
 
 	}
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -89,7 +90,7 @@ public final class ReleasedCachedValues {
 			.cache("several-types", AtomixCacheOptions.defaults().withValueCodec(severalTypes));
 	}
 
-	@JsonInclude(JsonInclude.Include.NON_NULL)
+	@JsonInclude(Include.NON_NULL)
 	record Product(@JsonProperty("title") String name, String remark, List<Price> prices) {
 	}
 

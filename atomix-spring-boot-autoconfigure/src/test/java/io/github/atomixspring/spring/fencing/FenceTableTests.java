@@ -45,6 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -70,7 +71,7 @@ import static org.awaitility.Awaitility.await;
  * Tests what the database decides, with H2 unless a subclass has another. The holders
  * believe that they hold their locks, as after the pause of a whole machine.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 class FenceTableTests {
 
 	final HikariDataSource pool = new HikariDataSource();

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.test.system.CapturedOutput;
@@ -74,7 +75,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 class TenantShopTests {
 
 	private static final List<String> TENANTS = List.of("north", "south");
@@ -233,7 +234,7 @@ class TenantShopTests {
 
 	}
 
-	@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+	@TestInstance(Lifecycle.PER_CLASS)
 	abstract class Contract {
 
 		private final boolean schemas;

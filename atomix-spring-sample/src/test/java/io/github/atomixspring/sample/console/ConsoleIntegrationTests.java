@@ -61,6 +61,7 @@ import org.openqa.selenium.Keys;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -77,7 +78,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @EnabledIf(Browser.INSTALLED)
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "atomix.console.allow-operations=true", "atomix.session.timeout=1m", "sample.settlement-cron=-",
 				"server.servlet.context-path=/shop" })
 @Import({ ConsoleIntegrationTests.Failures.class, ConsoleIntegrationTests.NoSnapshots.class })

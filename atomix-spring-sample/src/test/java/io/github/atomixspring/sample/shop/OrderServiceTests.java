@@ -37,6 +37,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
@@ -52,8 +53,7 @@ import static org.mockito.BDDMockito.willAnswer;
  * Tests for {@link OrderService} and {@link ShopJobs}.
  */
 @SpringBootTest(classes = { OrderService.class, ShopJobs.class, ShopRepository.class },
-		webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = "spring.sql.init.schema-locations=classpath:shop-schema.sql")
+		webEnvironment = WebEnvironment.NONE, properties = "spring.sql.init.schema-locations=classpath:shop-schema.sql")
 @ImportAutoConfiguration({ DataSourceAutoConfiguration.class, DataSourceInitializationAutoConfiguration.class,
 		DataSourceTransactionManagerAutoConfiguration.class, JdbcTemplateAutoConfiguration.class,
 		JdbcClientAutoConfiguration.class, TransactionAutoConfiguration.class })

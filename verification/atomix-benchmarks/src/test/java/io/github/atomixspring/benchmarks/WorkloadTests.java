@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +39,7 @@ class WorkloadTests {
 	private static final Duration LONGEST = Duration.ofSeconds(30);
 
 	@ParameterizedTest
-	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE,
+	@EnumSource(value = Step.class, mode = Mode.MATCH_NONE,
 			names = { "SNAPSHOT_.*", "FAILOVER", "START", "IDLE", "HEAP", "INSERT_1", ".*TASKS.*", ".*LOCKED.*",
 					"RATE_.*", "CONCURRENCY_.*", ".*_CACHE_1", ".*MAP_1", "CRASH_.*" })
 	void everyStepCompletesOperations(Step step) throws InterruptedException {

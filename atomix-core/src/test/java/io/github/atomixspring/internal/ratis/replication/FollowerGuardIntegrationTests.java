@@ -67,6 +67,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,7 +79,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * Tests for {@link FollowerGuard} with a real follower, which hears nothing of its
  * cluster. The tests play its leaders, each in later terms than the one before.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 @Timeout(180)
 @Tag("full-length")
 class FollowerGuardIntegrationTests {

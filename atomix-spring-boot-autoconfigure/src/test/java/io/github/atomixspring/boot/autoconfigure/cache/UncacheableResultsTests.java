@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.NotStored;
@@ -235,7 +236,7 @@ class UncacheableResultsTests {
 
 	public static class Account {
 
-		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		@JsonProperty(access = Access.WRITE_ONLY)
 		public String password;
 
 		public SortedSet<Integer> amounts = new TreeSet<>();

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
@@ -65,7 +66,7 @@ import static org.mockito.Mockito.never;
  * What {@link JdbcClusterArchive} does in each database. Each test creates its table with
  * the statement that the archive asks for.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 abstract class JdbcArchiveContract {
 
 	private static final byte[] CONTENT = { 0, -1, 39, 92 };

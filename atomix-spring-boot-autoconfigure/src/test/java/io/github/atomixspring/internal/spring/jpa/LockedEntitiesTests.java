@@ -71,6 +71,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.test.system.CapturedOutput;
@@ -103,7 +104,7 @@ import static org.mockito.Mockito.mock;
  * Tests JPA entities under locks, with H2 unless a subclass has another database. Each
  * test runs as a request with open-in-view, and another holder writes in between.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
 @Tag("full-length")
 class LockedEntitiesTests {

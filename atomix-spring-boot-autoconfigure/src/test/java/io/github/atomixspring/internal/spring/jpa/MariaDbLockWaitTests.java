@@ -36,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -52,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what the connection of a request goes through during the wait for a lock. It has
  * the driver of MySQL, and its pool does not roll it back when it returns.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 class MariaDbLockWaitTests {
 

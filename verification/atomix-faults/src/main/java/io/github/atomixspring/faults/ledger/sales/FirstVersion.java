@@ -19,6 +19,7 @@ package io.github.atomixspring.faults.ledger.sales;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -107,7 +108,7 @@ class FirstVersion implements Version<FirstVersion.Product> {
 	 */
 	@Entity(name = "Product1")
 	@Table(name = "product")
-	@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY)
 	static class Product {
 
 		@Id

@@ -19,6 +19,7 @@ package io.github.atomixspring.faults.ledger.sales;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -112,7 +113,7 @@ class SecondVersion implements Version<SecondVersion.Product> {
 	 */
 	@Entity(name = "Product2")
 	@Table(name = "product")
-	@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY)
 	static class Product {
 
 		@Id
