@@ -28,6 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
  */
 interface Accounts {
 
+	/** Creates the table and its rows. */
 	String SCHEMA = "create table account (id bigint primary key, balance bigint not null);"
 			+ "insert into account select n, 0 from generate_series(0, " + Shop.ACCOUNTS + ") n";
 

@@ -166,6 +166,9 @@ final class AnnotationSystem extends MethodSystem {
 
 	}
 
+	/**
+	 * The configuration of a context with local caches.
+	 */
 	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
 	static class LocalCaches {
 

@@ -60,6 +60,9 @@ public final class ShopProcess {
 		};
 	}
 
+	/**
+	 * What every shop begins with.
+	 */
 	@EnableAutoConfiguration
 	static class Application {
 
