@@ -22,25 +22,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.spring.testing.ChildJvm;
-import io.github.atomixspring.spring.testing.WithNode;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.context.annotation.Configurations;
+import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /**
  * The smallest application with jobs and a JDBC registry. Each run adds a line to the
  * file that the property {@code runs} names. The process ends with its first command.
  */
-@WithNode
-@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-		AtomixJobsAutoConfiguration.class })
 public class JobsProcess {
 
 	static final int INTERVAL_SECONDS = 2;
@@ -75,9 +73,20 @@ public class JobsProcess {
 	}
 
 	static ConfigurableApplicationContext start(String... args) {
-		return new SpringApplicationBuilder(JobsProcess.class).web(WebApplicationType.NONE)
+		return new SpringApplicationBuilder(JobsProcess.class).sources(autoConfigurations())
+			.web(WebApplicationType.NONE)
 			.bannerMode(Banner.Mode.OFF)
 			.run(args);
+	}
+
+	// It also runs with the jars of the last release, which has them in other packages.
+	private static Class<?>[] autoConfigurations() {
+		return Configurations.getClasses(AutoConfigurations.of(ImportCandidates.load(AutoConfiguration.class, null)
+			.getCandidates()
+			.stream()
+			.filter((name) -> name.matches(".*\\.(DataSource|Atomix|AtomixJdbcRegistry|AtomixJobs)AutoConfiguration"))
+			.map((name) -> ClassUtils.resolveClassName(name, null))
+			.toArray(Class<?>[]::new)));
 	}
 
 	@ClusterScheduled(name = EACH_TICK, fixedRate = INTERVAL_SECONDS + "s", missed = MissedTicks.RUN_ALL, reruns = 30)
