@@ -56,6 +56,12 @@ final class Forwarder {
 	 */
 	private static final long PAUSE_WHEN_OVERTAKEN = TimeUnit.SECONDS.toNanos(1);
 
+	/**
+	 * For how long the next batch gathers rows if they keep coming, and nobody waits for
+	 * them. A batch costs the database and the cluster more than several tasks do.
+	 */
+	static final long GATHERING = TimeUnit.MILLISECONDS.toNanos(10);
+
 	private static final long WARNING_AGE = TimeUnit.SECONDS.toNanos(5);
 
 	/** Longer than an attempt can take. */
@@ -117,7 +123,8 @@ final class Forwarder {
 	 */
 	synchronized CompletableFuture<Void> committed(String destination, @Nullable String canceledKey) {
 		forward(destination, 0);
-		return forwardUnlessBlocked(destination, canceledKey);
+		return (canceledKey != null) ? forwardUnlessBlocked(destination, canceledKey)
+				: requestUnlessBlocked(destination);
 	}
 
 	/**
@@ -125,7 +132,31 @@ final class Forwarder {
 	 * committed by now.
 	 */
 	synchronized CompletableFuture<Void> forwardAll(String destination) {
+		hurry(destination);
+		return request(destination);
+	}
+
+	private CompletableFuture<Void> request(String destination) {
 		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping()) : backlog(destination).request();
+	}
+
+	private void hurry(String destination) {
+		Backlog backlog = this.backlogs.get(destination);
+		if (backlog != null) {
+			backlog.awaited = true;
+			endGathering(backlog);
+		}
+	}
+
+	private synchronized void endGathering(Backlog backlog) {
+		if (backlog.gathering) {
+			backlog.gathering = false;
+			planTurn(backlog, 0);
+		}
+	}
+
+	private void planTurn(Backlog backlog, long pause) {
+		this.loop.schedule(pause, BackgroundWork.of(() -> takeTurn(backlog)));
 	}
 
 	/**
@@ -134,11 +165,16 @@ final class Forwarder {
 	 * @param key if the destination is full, the withdrawals of this key go ahead
 	 */
 	synchronized CompletableFuture<Void> forwardUnlessBlocked(String destination, @Nullable String key) {
-		RuntimeException last = this.stopped ? null : backlog(destination).failure;
-		CompletableFuture<Void> all = (last != null && !Failures.isOutageOfCluster(last))
-				? CompletableFuture.failedFuture(last) : forwardAll(destination);
+		hurry(destination);
+		CompletableFuture<Void> all = requestUnlessBlocked(destination);
 		return all.exceptionallyCompose(
 				(failure) -> (key != null && Failures.isLackOfRoom(failure)) ? withdraw(destination, key) : all);
+	}
+
+	private CompletableFuture<Void> requestUnlessBlocked(String destination) {
+		RuntimeException last = this.stopped ? null : backlog(destination).failure;
+		return (last != null && !Failures.isOutageOfCluster(last)) ? CompletableFuture.failedFuture(last)
+				: request(destination);
 	}
 
 	/**
@@ -164,7 +200,7 @@ final class Forwarder {
 	private Backlog backlog(String destination) {
 		return this.backlogs.computeIfAbsent(destination, (name) -> {
 			Backlog backlog = new Backlog(name);
-			this.loop.execute(BackgroundWork.of(() -> takeTurn(backlog)));
+			planTurn(backlog, 0);
 			return backlog;
 		});
 	}
@@ -253,9 +289,12 @@ final class Forwarder {
 				|| (Failures.isOutageOfCluster(failure) && backlog.since == null)) {
 			this.backlogs.remove(backlog.name);
 		}
+		else if (done && !backlog.awaited) {
+			backlog.gathering = true;
+			this.loop.schedule(GATHERING, () -> endGathering(backlog));
+		}
 		else {
-			long pause = (backlog.behind && outcome == Outcome.OVERTAKEN) ? PAUSE_WHEN_OVERTAKEN : backlog.pause;
-			this.loop.schedule(pause, BackgroundWork.of(() -> takeTurn(backlog)));
+			planTurn(backlog, (backlog.behind && outcome == Outcome.OVERTAKEN) ? PAUSE_WHEN_OVERTAKEN : backlog.pause);
 		}
 		notifyAll();
 		return (done || failure != null) ? backlog.takeRequests() : List.of();
@@ -337,6 +376,12 @@ final class Forwarder {
 		/** Whether a row was committed that the current turn may have missed. */
 		private boolean added;
 
+		/** Whether a caller waits for the next turn. */
+		private boolean awaited;
+
+		/** Whether the next turn is put off, so that more rows share it. */
+		private boolean gathering;
+
 		/** Whether the table had more rows than the last batch. */
 		private boolean behind;
 
@@ -372,6 +417,7 @@ final class Forwarder {
 			}
 			this.next = null;
 			this.added = false;
+			this.awaited = false;
 		}
 
 		List<CompletableFuture<Void>> takeRequests() {

@@ -23,7 +23,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.OutboxTransaction;
@@ -37,6 +39,8 @@ import io.github.atomixspring.transaction.TransactionalMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -161,6 +165,78 @@ class ForwarderTests {
 		fillQueue();
 		takeTurns(150, Ledger.LARGE_BATCH);
 		assertThat(lastBatch().size()).isEqualTo(Ledger.LARGE_BATCH);
+	}
+
+	@Test
+	void rowThatComesAloneIsForwardedAtOnce() {
+		endBacklog();
+		this.forwarder.committed("letters", null);
+		assertThat(this.lastPause).isZero();
+		this.turns.remove().run();
+		assertThat(this.batches).hasSize(1);
+		assertThat(this.turns).isEmpty();
+	}
+
+	@Test
+	void rowsThatKeepComingShareABatch() {
+		beginStream(() -> this.forwarder.committed("letters", null));
+		List<CompletableFuture<Void>> rows = Stream.generate(() -> this.forwarder.committed("letters", null))
+			.limit(3)
+			.toList();
+		assertThat(this.lastPause).isEqualTo(Duration.ofNanos(Forwarder.GATHERING));
+		takeAllTurns();
+		assertThat(rows).allMatch(CompletableFuture::isDone);
+		assertThat(this.batches).hasSize(2);
+	}
+
+	@Test
+	void batchThatIsAwaitedGathersNoRows() {
+		beginStream(() -> this.forwarder.forwardAll("letters"));
+		assertThat(this.lastPause).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ordered call", "call with a key", "cancellation" })
+	void callerEndsTheGathering(String caller) {
+		beginStream(() -> this.forwarder.committed("letters", null));
+		Runnable timer = this.turns.remove();
+		CompletableFuture<Void> forwarded = switch (caller) {
+			case "ordered call" -> this.forwarder.forwardAll("letters");
+			case "call with a key" -> this.forwarder.forwardUnlessBlocked("letters", null);
+			default -> this.forwarder.committed("letters", "order-17");
+		};
+		assertThat(this.lastPause).isZero();
+		takeAllTurns();
+		assertThat(forwarded).isCompleted();
+		timer.run();
+		assertThat(this.turns).as("a second turn for the same rows").isEmpty();
+	}
+
+	/**
+	 * Forwards a row, and has a call arrive during its turn.
+	 */
+	private void beginStream(Runnable call) {
+		endBacklog();
+		this.cluster = (batch) -> {
+			call.run();
+			return Status.COMMITTED;
+		};
+		this.forwarder.committed("letters", null);
+		this.turns.remove().run();
+		this.cluster = (batch) -> Status.COMMITTED;
+	}
+
+	private void endBacklog() {
+		this.cluster = (batch) -> Status.COMMITTED;
+		this.waiting = 1;
+		takeAllTurns();
+		this.batches.clear();
+	}
+
+	private void takeAllTurns() {
+		while (!this.turns.isEmpty()) {
+			this.turns.remove().run();
+		}
 	}
 
 	private void assertOtherQueueWaitsForOneBatch() {
