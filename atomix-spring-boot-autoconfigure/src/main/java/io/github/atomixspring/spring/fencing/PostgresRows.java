@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,11 +66,17 @@ final class PostgresRows {
 
 	private static final String UNLESS_SERIALIZABLE = " OR CURRENT_SETTING('transaction_isolation') <> 'serializable'";
 
+	/** Shared by all tables, since two pools can lead to the same one. */
+	private static final SentTokens sentTokens = new SentTokens();
+
 	private final FenceDatabase database;
 
 	private final String findTable;
 
 	private final String take;
+
+	/** Takes one row that cannot have its token yet, which costs the server less. */
+	private final String takeFirst;
 
 	/** Whether both statements can be sent at once, or null before the first use. */
 	private volatile @Nullable Boolean together;
@@ -78,6 +85,7 @@ final class PostgresRows {
 		this.database = database;
 		this.findTable = FIND_TABLE.formatted(database.table());
 		this.take = takeSql(UNLESS_SERIALIZABLE);
+		this.takeFirst = FenceDialect.POSTGRESQL.raise(database.table()) + " RETURNING NAME, TOKEN";
 	}
 
 	private String takeSql(String alsoShared) {
@@ -99,17 +107,26 @@ final class PostgresRows {
 		String prelude = "SELECT " + ((schema != null) ? this.findTable : "NULL") + ", " + TransactionMarks.lock(marks);
 		List<Object> first = new ArrayList<>((schema != null) ? List.of(standIn) : List.of());
 		first.addAll(marks);
-		List<Object> rows = List.of(tokens.keySet().toArray(String[]::new),
-				tokens.values().stream().mapToLong(Long::longValue).toArray());
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
-		Answer answer = (canSendTogether(connection))
-				? sendTogether(runner, timeout, prelude, values(first, election, rows)) : null;
+		boolean unshared = sentTokens.areNew(tokens) && tokens.size() == 1 && !election;
+		Answer answer = null;
+		if (canSendTogether(connection)) {
+			List<Object> values = new ArrayList<>(first);
+			if (unshared) {
+				tokens.forEach((row, token) -> Collections.addAll(values, row, token));
+				answer = sendTogether(runner, timeout, prelude + "; " + this.takeFirst, values);
+			}
+			else {
+				values.addAll(values(election, tokens));
+				answer = sendTogether(runner, timeout, prelude + "; " + this.take, values);
+			}
+		}
 		if (answer == null) {
 			// A firewall may also refuse a setting in a condition.
 			boolean shared = election || connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
 			Optional<String> changed = runner.run(prelude, timeout, first,
 					(query) -> Optional.ofNullable(searchPathIn(query.executeQuery())));
-			answer = new Answer(changed.orElse(null), runner.run(takeSql(""), timeout, values(List.of(), shared, rows),
+			answer = new Answer(changed.orElse(null), runner.run(takeSql(""), timeout, values(shared, tokens),
 					(query) -> tokensIn(query.executeQuery())));
 			this.together = false;
 		}
@@ -131,21 +148,19 @@ final class PostgresRows {
 		return known;
 	}
 
-	private static List<Object> values(List<Object> ofPrelude, boolean shared, List<Object> rows) {
-		List<Object> values = new ArrayList<>(ofPrelude);
-		values.add(shared);
-		values.addAll(rows);
-		return values;
+	private static List<Object> values(boolean shared, Map<String, Long> tokens) {
+		return List.of(shared, tokens.keySet().toArray(String[]::new),
+				tokens.values().stream().mapToLong(Long::longValue).toArray());
 	}
 
 	/**
 	 * Sends both statements.
 	 * @return null if the data source has refused that
 	 */
-	private @Nullable Answer sendTogether(StatementRunner runner, int timeout, String prelude, List<Object> values)
+	private @Nullable Answer sendTogether(StatementRunner runner, int timeout, String sql, List<Object> values)
 			throws SQLException {
 		try {
-			return runner.run(prelude + "; " + this.take, timeout, values, (statements) -> {
+			return runner.run(sql, timeout, values, (statements) -> {
 				statements.execute();
 				String path = searchPathIn(statements.getResultSet());
 				statements.getMoreResults();

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -84,16 +85,18 @@ class PostgresRoundTripsTests {
 
 	private Bank bank;
 
+	private String url;
+
 	@BeforeAll
 	void start() throws Exception {
-		String url = this.server.postgres();
-		DataSource database = new DriverManagerDataSource(url);
+		this.url = this.server.postgres();
+		DataSource database = new DriverManagerDataSource(this.url);
 		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/schema-postgresql.sql"))
 			.execute(database);
 		new JdbcTemplate(database).execute("CREATE TABLE account AS SELECT 0 AS balance");
 		this.context = new SpringApplicationBuilder(Application.class, Bank.class).web(WebApplicationType.NONE)
 			.initializers((created) -> created.getBeanFactory().registerSingleton("counter", new Counter()))
-			.run("--atomix.cluster.name=bank", "--atomix.cluster.registry=jdbc", "--spring.datasource.url=" + url
+			.run("--atomix.cluster.name=bank", "--atomix.cluster.registry=jdbc", "--spring.datasource.url=" + this.url
 					+ "&sslmode=disable&socketFactory=" + CountingSockets.class.getName());
 		this.bank = this.context.getBean(Bank.class);
 	}
@@ -121,6 +124,21 @@ class PostgresRoundTripsTests {
 		List<Integer> ids = IntStream.range(0, locks).boxed().toList();
 		IntStream.range(0, CALLS).forEach((i) -> this.bank.creditLocked(ids));
 		assertThat(usualCost("creditLocked")).isEqualTo(FENCED);
+	}
+
+	@Test
+	void onlyALaterTransactionOfAGrantLooksForARowToShare() {
+		JdbcTemplate other = new JdbcTemplate(new DriverManagerDataSource(this.url));
+		List<String> first = new ArrayList<>();
+		List<String> later = new ArrayList<>();
+		String last = "SELECT query FROM pg_stat_activity WHERE state = 'idle in transaction' AND query LIKE '%ATOMIX_FENCE%'";
+		IntStream.range(0, CALLS).forEach((vault) -> this.bank.underLock(vault, () -> {
+			this.bank.around(() -> first.add(other.queryForObject(last, String.class)));
+			this.bank.around(() -> later.add(other.queryForObject(last, String.class)));
+		}));
+		// The greater token of another test can make a new one pass for a known one.
+		assertThat(first).anyMatch((statement) -> !statement.contains("FOR SHARE"));
+		assertThat(later).allMatch((statement) -> statement.contains("FOR SHARE"));
 	}
 
 	@Test
@@ -200,6 +218,11 @@ class PostgresRoundTripsTests {
 		@Transactional
 		void creditLocked(List<Integer> ids) {
 			credit();
+		}
+
+		@Locked("vault-#{#id}")
+		void underLock(int id, Runnable work) {
+			work.run();
 		}
 
 		@Transactional
