@@ -20,7 +20,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +35,14 @@ final class ThreadEventLoop implements EventLoop {
 
 	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
+	/** A task with a longer delay is probably a timeout, and so will be canceled. */
+	private static final long SHORTEST_TIMEOUT = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private final String name;
 
 	private final ScheduledThreadPoolExecutor executor;
 
-	private final AtomicBoolean wakesSoon = new AtomicBoolean();
+	private volatile @Nullable ScheduledFuture<?> emptyTask;
 
 	private volatile @Nullable Thread thread;
 
@@ -83,10 +85,14 @@ final class ThreadEventLoop implements EventLoop {
 
 	// The executor wakes its thread for each task that becomes the first in its queue,
 	// such as the timeout of each operation. An empty task stays in front of those. A
-	// thread that ends when it is idle wakes up that often anyway.
+	// thread that ends when it is idle wakes up each second anyway.
 	private void avoidWakeUps(long delayNanos) {
-		if (delayNanos > IDLE_TIMEOUT && this.executor.allowsCoreThreadTimeOut() && !this.wakesSoon.getAndSet(true)) {
-			this.executor.schedule(() -> this.wakesSoon.set(false), IDLE_TIMEOUT, TimeUnit.NANOSECONDS);
+		if (delayNanos > SHORTEST_TIMEOUT && this.executor.allowsCoreThreadTimeOut()) {
+			ScheduledFuture<?> last = this.emptyTask;
+			if (last == null || last.isDone() || last.getDelay(TimeUnit.NANOSECONDS) > delayNanos) {
+				this.emptyTask = this.executor.schedule(() -> {
+				}, Math.min(delayNanos, IDLE_TIMEOUT), TimeUnit.NANOSECONDS);
+			}
 		}
 	}
 

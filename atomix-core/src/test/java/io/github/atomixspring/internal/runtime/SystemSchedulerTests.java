@@ -27,6 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -71,14 +73,15 @@ class SystemSchedulerTests {
 			.withCauseInstanceOf(TimeoutException.class);
 	}
 
-	@Test
-	void timeoutsThatAreCanceledDoNotWakeTheTimer() {
+	@ParameterizedTest
+	@ValueSource(longs = { 200, 10_000 })
+	void timeoutsThatAreCanceledDoNotWakeTheTimer(long millis) {
 		CompletableFuture<Long> timer = new CompletableFuture<>();
 		this.scheduler.schedule(0, () -> timer.complete(Thread.currentThread().threadId()));
 		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 		long id = timer.join();
 		for (int i = 0; i < 200; i++) {
-			Registration timeout = this.scheduler.schedule(TIMEOUT, () -> this.ran.add("timeout"));
+			Registration timeout = this.scheduler.schedule(millis * MILLI, () -> this.ran.add("timeout"));
 			LockSupport.parkNanos(MILLI / 2);
 			timeout.close();
 		}
