@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.bridge;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * A map with {@link RateSlots}, from which the permits of a rate limit can be taken in
@@ -31,7 +32,8 @@ public interface PermitSource {
 	boolean canTakePermits();
 
 	/**
-	 * Takes permits.
+	 * Takes permits. The answer comes on an internal thread, which must neither block nor
+	 * run the application's code.
 	 * @param key the key of the name, which is negative
 	 * @param wanted the most permits to take
 	 * @param maxEntries the size of the map from which on no name is added
@@ -41,5 +43,10 @@ public interface PermitSource {
 	 */
 	CompletableFuture<Long> takePermits(long key, int wanted, int limit, long periodMillis, int maxEntries,
 			long wallMillis);
+
+	/**
+	 * Returns the executor for the application's callbacks.
+	 */
+	Executor callbacks();
 
 }

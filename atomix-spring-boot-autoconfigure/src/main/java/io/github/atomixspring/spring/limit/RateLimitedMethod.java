@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
+import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +141,8 @@ final class RateLimitedMethod {
 			pass.accept(new PassedLimit(request, null, unasked));
 			return;
 		}
-		CompletableFuture<RateReservation> asked = request.reserve();
+		CompletableFuture<RateReservation> asked = request
+			.reserve(passed.size() + 1 == requests.size() && this.method.guarded().resultKind() != ResultKind.REACTIVE);
 		answer.whenComplete((given, ex) -> asked.cancel(true));
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
@@ -251,10 +253,9 @@ final class RateLimitedMethod {
 					: this.limit.bypass().beforeRequest();
 		}
 
-		CompletableFuture<RateReservation> reserve() {
-			RateReservation reservation = (this.earlier != null) ? this.earlier.reservation() : null;
-			return (reservation != null) ? this.limiter.renew(this.name, reservation, this.limit.maxWait())
-					: this.limiter.reserve(this.name, this.limit.maxWait());
+		CompletableFuture<RateReservation> reserve(boolean awaited) {
+			return this.limiter.reserve(this.name, this.limit.maxWait(),
+					(this.earlier != null) ? this.earlier.reservation() : null, awaited);
 		}
 
 	}

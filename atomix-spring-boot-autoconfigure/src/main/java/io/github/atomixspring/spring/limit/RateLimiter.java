@@ -167,7 +167,7 @@ public final class RateLimiter {
 	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateReservation> reserve(String name, Duration maxWait) {
-		return reserve(name, maxWait, null);
+		return reserve(name, maxWait, null, false);
 	}
 
 	/**
@@ -181,18 +181,25 @@ public final class RateLimiter {
 	 * @return a future of the new reservation, as from {@link #reserve}
 	 */
 	public CompletableFuture<RateReservation> renew(String name, RateReservation reservation, Duration maxWait) {
-		RateReservation.Permit permit = reservation.take();
-		return (permit != null && this.scheduler.nanoTime() - permit.granted() < this.period / FRESH_PART)
-				? CompletableFuture.completedFuture(new RateReservation(RateDecision.PERMITTED, permit))
-				: reserve(name, maxWait, permit);
+		return reserve(name, maxWait, reservation, false);
 	}
 
-	private CompletableFuture<RateReservation> reserve(String name, Duration maxWait,
-			RateReservation.@Nullable Permit old) {
+	/**
+	 * Reserves a permit, or renews one.
+	 * @param earlier the reservation to renew, or null
+	 * @param awaited whether the answer only wakes a blocked thread, so that it needs no
+	 * thread for callbacks
+	 */
+	CompletableFuture<RateReservation> reserve(String name, Duration maxWait, @Nullable RateReservation earlier,
+			boolean awaited) {
+		RateReservation.Permit old = (earlier != null) ? earlier.take() : null;
+		if (old != null && this.scheduler.nanoTime() - old.granted() < this.period / FRESH_PART) {
+			return CompletableFuture.completedFuture(new RateReservation(RateDecision.PERMITTED, old));
+		}
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
 		long key = this.window.key(name);
-		Waiter waiter = new Waiter(!maxWait.isZero());
+		Waiter waiter = new Waiter(!maxWait.isZero(), awaited);
 		PermitCache cache;
 		boolean first;
 		synchronized (this.caches) {
@@ -355,7 +362,7 @@ public final class RateLimiter {
 				: CompletableFuture.completedFuture(null);
 		ready.thenCompose((nothing) -> take(name, cache)).whenComplete((block, ex) -> {
 			if (ex != null) {
-				fail(cache, AtomixException.unwrap(ex));
+				this.window.callbacks().execute(() -> fail(cache, AtomixException.unwrap(ex)));
 			}
 			else {
 				distribute(name, cache, block);
@@ -374,7 +381,7 @@ public final class RateLimiter {
 			wanted = nextBlockSize(cache.demand);
 			exhausted = !cache.decision.isPermitted() && age(cache) < cache.decision.retryAfter().toNanos();
 		}
-		return this.window.take(name, wanted, exhausted);
+		return this.window.take(name, cache.key, wanted, exhausted);
 	}
 
 	// Other instances cannot use what is left of a block, and an eviction loses it.
@@ -418,11 +425,17 @@ public final class RateLimiter {
 			DelayedTasks.schedule(this.scheduler, Duration.ofNanos((block.permits() > 0) ? 0 : this.pause),
 					() -> refill(name, cache));
 		}
-		answered.forEach((waiter, reservation) -> {
+		Runnable answers = () -> answered.forEach((waiter, reservation) -> {
 			if (!waiter.answer.complete(reservation)) {
 				reservation.giveBack();
 			}
 		});
+		if (answered.keySet().stream().allMatch((waiter) -> waiter.awaited)) {
+			answers.run();
+		}
+		else {
+			this.window.callbacks().execute(answers);
+		}
 	}
 
 	private void serveWaiters(PermitCache cache, Map<Waiter, RateReservation> answered) {
@@ -495,6 +508,8 @@ public final class RateLimiter {
 
 		private final CompletableFuture<RateReservation> answer = new CompletableFuture<>();
 
+		private final boolean awaited;
+
 		/** Whether it goes on waiting when the cluster has no permit. */
 		private boolean keepsWaiting;
 
@@ -503,8 +518,9 @@ public final class RateLimiter {
 		 */
 		private boolean awaitsNextRefill;
 
-		Waiter(boolean keepsWaiting) {
+		Waiter(boolean keepsWaiting, boolean awaited) {
 			this.keepsWaiting = keepsWaiting;
+			this.awaited = awaited;
 		}
 
 	}
