@@ -61,9 +61,8 @@ final class ClassChanges {
 		@Override
 		public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
 				ValueDeserializer<?> deserializer, Object bean, String name) {
-			if (!parser.hasToken(JsonToken.VALUE_NULL)
-					&& context.getAttribute(ClassChanges.class) instanceof ClassChanges changes) {
-				changes.unknown.add(name);
+			if (!parser.hasToken(JsonToken.VALUE_NULL) && CURRENT.isBound()) {
+				CURRENT.get().unknown.add(name);
 			}
 			return false;
 		}
@@ -86,6 +85,9 @@ final class ClassChanges {
 
 		});
 
+	/** An attribute of the reader would copy its configuration for each value. */
+	private static final ScopedValue<ClassChanges> CURRENT = ScopedValue.newInstance();
+
 	private static final Logger logger = LoggerFactory.getLogger(ClassChanges.class);
 
 	private final Set<String> unknown = new HashSet<>();
@@ -94,6 +96,13 @@ final class ClassChanges {
 
 	ClassChanges(JsonMappers mappers) {
 		this.mappers = mappers;
+	}
+
+	/**
+	 * Reads bytes, and notes their unknown properties.
+	 */
+	@Nullable Object read(ObjectReader reader, byte[] bytes) {
+		return ScopedValue.where(CURRENT, this).call(() -> reader.readValue(bytes));
 	}
 
 	boolean hasUnknownProperties() {
@@ -106,7 +115,7 @@ final class ClassChanges {
 	 */
 	void examine(ObjectReader reader, byte[] bytes) {
 		try {
-			reader.withAttribute(ClassChanges.class, this).readValue(bytes);
+			read(reader, bytes);
 		}
 		catch (Misread ex) {
 			throw ex;
@@ -245,7 +254,7 @@ final class ClassChanges {
 						aliased.add(property.getName());
 					}
 				});
-				((ClassChanges) context.getAttribute(ClassChanges.class)).examine(stored, bean, aliased);
+				CURRENT.get().examine(stored, bean, aliased);
 			}
 			return bean;
 		}

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.codec;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -41,12 +42,15 @@ final class JsonReader {
 	}
 
 	@Nullable Object read(byte[] bytes) {
-		byte[] exact = ExactProperties.select(bytes);
+		// Marks are rare, and indexOf rules them out much faster than a loop.
+		String text = new String(bytes, StandardCharsets.ISO_8859_1);
+		byte[] exact = (text.indexOf(ExactProperties.ESCAPE) >= 0) ? ExactProperties.select(bytes) : null;
+		boolean mayHaveOrder = text.indexOf(OrderMarks.TAB) >= 0;
 		if (exact != null) {
-			return read(exact, Scope.UNFORMATTED);
+			return read(exact, Scope.UNFORMATTED, mayHaveOrder);
 		}
 		try {
-			return read(bytes, Scope.REVEALED);
+			return read(bytes, Scope.REVEALED, mayHaveOrder);
 		}
 		catch (ClassChanges.Misread ex) {
 			throw ex;
@@ -67,12 +71,12 @@ final class JsonReader {
 	 */
 	@Nullable Object readWithoutExtensions(byte[] bytes) {
 		try {
-			return read(bytes, Scope.WHOLE);
+			return reader(Scope.WHOLE).readValue(bytes);
 		}
 		catch (JacksonException ex) {
 			try {
 				// Fields without a getter can be in conflict, and then none is read.
-				return read(bytes, Scope.SHOWN);
+				return reader(Scope.SHOWN).readValue(bytes);
 			}
 			catch (JacksonException other) {
 				throw ex;
@@ -80,22 +84,25 @@ final class JsonReader {
 		}
 	}
 
-	private @Nullable Object read(byte[] bytes, Scope scope) {
-		ObjectReader reader = (scope.isExtended() && OrderMarks.hasMark(bytes))
-				? this.mappers.get(scope, OrderMarks.MODULE)
-					.readerFor(this.type)
-					.withAttribute(OrderMarks.class, bytes)
-					.withAttribute(JavaType.class, this.type)
-				: this.readers.computeIfAbsent(scope, (key) -> this.mappers.get(key).readerFor(this.type));
-		if (!scope.isExtended()) {
-			return reader.readValue(bytes);
-		}
+	private @Nullable Object read(byte[] bytes, Scope scope, boolean mayHaveOrder) {
+		ObjectReader reader = (mayHaveOrder && OrderMarks.hasMark(bytes)) ? readerOfMarks(bytes, scope) : reader(scope);
 		ClassChanges changes = new ClassChanges(this.mappers);
-		Object value = reader.withAttribute(ClassChanges.class, changes).readValue(bytes);
+		Object value = changes.read(reader, bytes);
 		if (changes.hasUnknownProperties()) {
 			changes.examine(this.mappers.get(scope, ClassChanges.MODULE).readerFor(this.type), bytes);
 		}
 		return value;
+	}
+
+	private ObjectReader readerOfMarks(byte[] bytes, Scope scope) {
+		return this.mappers.get(scope, OrderMarks.MODULE)
+			.readerFor(this.type)
+			.withAttribute(OrderMarks.class, bytes)
+			.withAttribute(JavaType.class, this.type);
+	}
+
+	private ObjectReader reader(Scope scope) {
+		return this.readers.computeIfAbsent(scope, (key) -> this.mappers.get(key).readerFor(this.type));
 	}
 
 }

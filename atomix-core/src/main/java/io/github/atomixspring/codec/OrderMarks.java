@@ -65,6 +65,9 @@ final class OrderMarks extends ValueDeserializerModifier {
 	static final JacksonModule MODULE = new SimpleModule("atomix-order-marks")
 		.setDeserializerModifier(new OrderMarks());
 
+	/** Each mark has this character. */
+	static final char TAB = '\t';
+
 	private static final long serialVersionUID = 1L;
 
 	private static final Logger logger = LoggerFactory.getLogger(OrderMarks.class);
