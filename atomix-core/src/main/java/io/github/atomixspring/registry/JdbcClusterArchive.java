@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.registry;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +26,11 @@ import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.UniqueKey;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An archive with one row for each piece, in a table of PostgreSQL, MySQL, MariaDB,
@@ -97,6 +102,24 @@ public final class JdbcClusterArchive implements ClusterArchive {
 
 	private static final String VALUES = "?, ?, ?, {now}, ?";
 
+	private static final List<?> NO_PIECE = List.of("-", "-", 1, new byte[1]);
+
+	/**
+	 * PostgreSQL's default compression takes most of the time of a large insert. The
+	 * setting ends with the statement, which auto-commits.
+	 */
+	private static final String INSERT_WITH_LZ4 = INSERT + "SELECT " + VALUES
+			+ " FROM SET_CONFIG('default_toast_compression', 'lz4', TRUE) LZ4";
+
+	/** PostgreSQL has LZ4 from version 14 on, unless it was built without it. */
+	private static final String FIND_LZ4 = "SELECT 1 FROM PG_SETTINGS"
+			+ " WHERE NAME = 'default_toast_compression' AND 'lz4' = ANY (ENUMVALS)";
+
+	/** A smaller piece is compressed in next to no time, or not at all. */
+	private static final int LZ4_BYTES = 8 << 10;
+
+	private static final Logger logger = LoggerFactory.getLogger(JdbcClusterArchive.class);
+
 	/**
 	 * One call may read 50 MiB. The network timeout still ends a silent connection
 	 * sooner.
@@ -106,6 +129,9 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	private final JdbcTable table;
 
 	private volatile boolean rightsConfirmed;
+
+	/** Whether the database compresses with LZ4, or null before the first large piece. */
+	private volatile @Nullable Boolean lz4;
 
 	/**
 	 * Creates an archive in the table {@value #DEFAULT_TABLE}, without connecting.
@@ -130,8 +156,37 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	public void put(String cluster, String key, byte[] content) {
 		confirmRights();
 		// An insert either throws or stores its row, so a hidden count does not matter.
-		this.table.write((statements) -> statements.update(INSERT + "VALUES (" + VALUES + ")",
+		this.table.write((statements) -> statements.update(
+				(content.length >= LZ4_BYTES && hasLz4(statements)) ? INSERT_WITH_LZ4
+						: INSERT + "VALUES (" + VALUES + ")",
 				List.of(EntryName.of(cluster), key, content.length, content)));
+	}
+
+	private boolean hasLz4(JdbcStatements statements) {
+		Boolean known = this.lz4;
+		if (known == null) {
+			known = statements.dialect() == SqlDialect.POSTGRESQL && tryLz4(statements);
+			this.lz4 = known;
+		}
+		return known;
+	}
+
+	private static boolean tryLz4(JdbcStatements statements) {
+		try {
+			if (statements.runner()
+				.execute(FIND_LZ4, JdbcStatements.TIMEOUT_SECONDS, List.of(), ResultSet::getRow)
+				.isEmpty()) {
+				return false;
+			}
+			statements.update(INSERT_WITH_LZ4 + " WHERE LZ4 IS NULL", NO_PIECE);
+			return true;
+		}
+		catch (SQLException ex) {
+			// An SQL firewall may refuse it. Any other failure recurs in the plain
+			// insert.
+			logger.debug("The archive keeps the default compression of the database", ex);
+			return false;
+		}
 	}
 
 	@Override
@@ -173,8 +228,8 @@ public final class JdbcClusterArchive implements ClusterArchive {
 
 	private static int writeNoRows(JdbcStatements statements) throws SQLException {
 		// With parameters, PostgreSQL also checks the types of the columns.
-		return statements.update(INSERT + "SELECT " + VALUES + " FROM {table} WHERE 1 = 0",
-				List.of("-", "-", 1, new byte[1])) + statements.update("DELETE FROM {table} WHERE 1 = 0", List.of());
+		return statements.update(INSERT + "SELECT " + VALUES + " FROM {table} WHERE 1 = 0", NO_PIECE)
+				+ statements.update("DELETE FROM {table} WHERE 1 = 0", List.of());
 	}
 
 	private static String placeholders(List<String> keys) {

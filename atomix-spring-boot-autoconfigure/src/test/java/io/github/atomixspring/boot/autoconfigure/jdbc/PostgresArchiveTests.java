@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
 import javax.sql.DataSource;
 
 import io.github.atomixspring.registry.ClusterArchive;
@@ -25,8 +29,12 @@ import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -57,6 +65,48 @@ class PostgresArchiveTests extends JdbcArchiveContract {
 		assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> readOnly.list("shop"))
 			.isNotInstanceOf(RegistrySetupException.class)
 			.withMessageContaining("read-only");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "&preferQueryMode=simple", "&prepareThreshold=-1" })
+	void largePieceIsCompressedWithLz4AndTheSessionKeepsItsSetting(String option) {
+		SingleConnectionDataSource session = new SingleConnectionDataSource(this.owner.getUrl() + option, true);
+		try {
+			assertThat(compressionOfLargePiece(session)).isEqualTo("lz4");
+			assertThat(new JdbcTemplate(session).queryForObject("SHOW default_toast_compression", String.class))
+				.isEqualTo("pglz");
+		}
+		finally {
+			session.destroy();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "TABLE pg_settings", "FUNCTION set_config" })
+	void largePieceIsStoredWithoutLz4IfTheUserLacksARight(String object) {
+		DataSource user = createUser("restricted_" + this.table.toLowerCase(Locale.ROOT));
+		this.operator.execute("GRANT ALL ON " + this.table + " TO PUBLIC");
+		this.operator.execute("REVOKE ALL ON " + object + " FROM PUBLIC");
+		try {
+			assertThat(compressionOfLargePiece(user)).isEqualTo("pglz");
+		}
+		finally {
+			this.operator.execute("GRANT ALL ON " + object + " TO PUBLIC");
+		}
+	}
+
+	@Test
+	void largePiecePassesAnSqlFirewall() {
+		assertThat(compressionOfLargePiece(
+				new DriverManagerDataSource("jdbc:wrap-jdbc:filters=wall:" + this.owner.getUrl())))
+			.isNotNull();
+	}
+
+	private String compressionOfLargePiece(DataSource dataSource) {
+		byte[] content = "{\"article\":17}".repeat(10_000).getBytes(StandardCharsets.UTF_8);
+		new JdbcClusterArchive(dataSource, this.table).put("shop", "large", content);
+		assertThat(this.archive.get("shop", List.of("large")).get("large")).isEqualTo(content);
+		return this.operator.queryForObject("SELECT pg_column_compression(CONTENT) FROM " + this.table, String.class);
 	}
 
 	// Liquibase and Hibernate map BLOB to this type.
