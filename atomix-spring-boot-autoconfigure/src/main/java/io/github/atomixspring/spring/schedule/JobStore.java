@@ -260,8 +260,8 @@ final class JobStore {
 	 * @return the action to run once the transaction has committed
 	 */
 	Runnable save(String job, StoredSchedule stored, Instant now, Duration age, Transaction transaction) {
-		Assert.state(!isDeclared(job, transaction), () -> describeDeclared(job));
 		JobState state = transaction.map(states()).get(job);
+		Assert.state(!isDeclared(state), () -> describeDeclared(job));
 		StoredSchedule before = transaction.map(schedules()).get(job);
 		if (before == null && schedules().size() >= StoredSchedule.MAX_COUNT) {
 			throw new LimitExceededException("The schedule '" + job + "' cannot be stored, because the cluster has "
@@ -285,7 +285,10 @@ final class JobStore {
 	 * Returns whether a name is that of an annotated or registered job.
 	 */
 	boolean isDeclared(String job, Transaction transaction) {
-		JobState state = transaction.map(states()).get(job);
+		return isDeclared(transaction.map(states()).get(job));
+	}
+
+	private static boolean isDeclared(@Nullable JobState state) {
 		return state != null && state.handler() == null;
 	}
 
