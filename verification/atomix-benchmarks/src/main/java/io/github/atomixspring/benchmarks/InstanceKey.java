@@ -53,8 +53,12 @@ final class InstanceKey {
 	static void create(Path directory) throws IOException {
 		Path log = directory.resolve("keytool.log");
 		List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-				"-genkeypair", "-keyalg", "EC", "-dname", NAME, "-ext", "san=dns:localhost,ip:" + Topology.HOST,
-				"-storepass", PASSWORD, "-keystore", directory.resolve(FILE).toString());
+				// Automatic TLS, for which this key stands in, derives no key from a
+				// password.
+				"-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+				"-J-Dkeystore.pkcs12.macIterationCount=1", "-genkeypair", "-keyalg", "EC", "-dname", NAME, "-ext",
+				"san=dns:localhost,ip:" + Topology.HOST, "-storepass", PASSWORD, "-keystore",
+				directory.resolve(FILE).toString());
 		if (Server.launch(command, log).onExit().join().exitValue() != 0) {
 			throw new IOException("keytool has failed: see " + log);
 		}
