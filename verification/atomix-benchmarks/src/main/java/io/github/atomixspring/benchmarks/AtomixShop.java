@@ -67,6 +67,17 @@ final class AtomixShop extends Shop {
 		ClusterJobs jobs = this.context.getBean(ClusterJobs.class);
 		return switch (use) {
 			case LOCK -> () -> services.credit(any(ACCOUNTS));
+			case BARE_LOCK -> {
+				BareStatements statements = new BareStatements(this.context);
+				yield () -> statements.ofLock(any(ACCOUNTS));
+			}
+			case BARE_TASK -> {
+				BareStatements statements = new BareStatements(this.context);
+				yield () -> {
+					statements.ofTask(anyArticle(use));
+					delivered();
+				};
+			}
 			case TEN_LOCKS -> () -> services.creditFirst(tenAccounts());
 			case TASK, LARGE_TASK -> () -> services.order(anyArticle(use));
 			case RATE_LIMIT -> () -> services.search(any(USERS));

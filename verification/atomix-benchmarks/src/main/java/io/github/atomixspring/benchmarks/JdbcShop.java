@@ -86,8 +86,8 @@ final class JdbcShop extends Shop {
 	Operation prepare(Use use) {
 		TransactionTemplate transactions = this.context.getBean(TransactionTemplate.class);
 		return switch (use) {
-			case LOCK -> locked(new JdbcLockRegistry(this.context.getBean(LockRepository.class)));
-			case TASK, LARGE_TASK ->
+			case LOCK, BARE_LOCK -> locked(new JdbcLockRegistry(this.context.getBean(LockRepository.class)));
+			case TASK, BARE_TASK, LARGE_TASK ->
 				() -> transactions.executeWithoutResult((status) -> this.scheduler.scheduleIfNotExists(
 						this.orders.instance(UUID.randomUUID().toString(), anyArticle(use)), Instant.now()));
 			case LOCAL_HIT -> hits(use, this.context.getBean(Catalog.class));

@@ -150,8 +150,7 @@ public final class ShopBenchmark {
 	private List<ShopCluster> contenders(Use use) {
 		return this.clusters.stream()
 			.filter((cluster) -> cluster.stack() == Stack.ATOMIX || use.peers().contains(cluster.stack()))
-			// The release joins the elements of a list to the name of one lock.
-			.filter((cluster) -> use != Use.TEN_LOCKS || !cluster.name().equals(RELEASE))
+			.filter((cluster) -> use.isMeasuredForRelease() || !cluster.name().equals(RELEASE))
 			.collect(Collectors.toCollection(ArrayList::new));
 	}
 

@@ -26,13 +26,19 @@ enum Use {
 	/** Updates one of 10,000 accounts in a transaction, under its lock. */
 	LOCK("A transaction under a lock", Stack.JDBC, Stack.REDISSON),
 
+	/** The same, but our lock has only its {@link BareStatements}. */
+	BARE_LOCK("Only the SQL of that transaction", Stack.JDBC),
+
 	/** Updates one account under its lock and those of nine others. */
 	TEN_LOCKS("A transaction under ten locks", Stack.REDISSON),
 
 	/** A transaction submits a task, whose own transaction updates an account. */
 	TASK("A task of a transaction", Stack.JDBC),
 
-	/** The same with a large task. */
+	/** The same, but our task has only its {@link BareStatements}. */
+	BARE_TASK("Only the SQL of that task", Stack.JDBC),
+
+	/** A task with a large article. */
 	LARGE_TASK("A task of 100 kB", Stack.JDBC),
 
 	/** One of 3,000 users, who may each make 600 calls a minute, makes one. */
@@ -89,12 +95,17 @@ enum Use {
 		return name().startsWith("LARGE_");
 	}
 
+	boolean isMeasuredForRelease() {
+		// The release joins the elements of a list to the name of one lock.
+		return this != TEN_LOCKS && this != BARE_LOCK && this != BARE_TASK;
+	}
+
 	/**
 	 * Returns how many listeners must have run before a call counts.
 	 */
 	int deliveries() {
 		return switch (this) {
-			case TASK, LARGE_TASK -> 1;
+			case TASK, BARE_TASK, LARGE_TASK -> 1;
 			case TOPIC, LARGE_TOPIC -> ShopCluster.INSTANCES.size();
 			default -> 0;
 		};
@@ -104,7 +115,11 @@ enum Use {
 		if (peer == Stack.REDISSON) {
 			return "Redisson";
 		}
-		return (this == LOCK) ? "JdbcLockRegistry" : (this == LOCAL_HIT) ? "Caffeine" : "db-scheduler";
+		return switch (this) {
+			case LOCK, BARE_LOCK -> "JdbcLockRegistry";
+			case LOCAL_HIT -> "Caffeine";
+			default -> "db-scheduler";
+		};
 	}
 
 }
