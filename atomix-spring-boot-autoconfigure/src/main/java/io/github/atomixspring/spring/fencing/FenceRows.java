@@ -121,11 +121,10 @@ final class FenceRows {
 
 	private Map<String, Long> raise(Connection connection, TransactionMarks marks, int timeout, List<Row> rows)
 			throws SQLException {
-		Map<String, Long> tokens = new LinkedHashMap<>();
 		if (this.database.dialect() == FenceDialect.POSTGRESQL) {
-			rows.forEach((row) -> tokens.put(row.key(), row.fence().token()));
-			return this.postgres.take(connection, marks.forWait(), timeout, tokens, rows.get(0).fence().isElection());
+			return this.postgres.take(connection, marks.forWait(), timeout, rows);
 		}
+		Map<String, Long> tokens = new LinkedHashMap<>();
 		String name = this.database.nameFor(connection);
 		for (Row row : rows) {
 			tokens.put(row.key(), raise(connection, name, timeout, row.fence(), row.key()));

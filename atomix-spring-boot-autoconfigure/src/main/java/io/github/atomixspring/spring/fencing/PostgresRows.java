@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,10 @@ final class PostgresRows {
 
 	private final String take;
 
-	/** Takes one row that cannot have its token yet, which costs the server less. */
+	/**
+	 * Takes one row without trying to share it, which costs the server less. That suits
+	 * the first transaction of a holder, which has to raise the token anyway.
+	 */
 	private final String takeFirst;
 
 	/** Whether both statements can be sent at once, or null before the first use. */
@@ -96,19 +100,23 @@ final class PostgresRows {
 	/**
 	 * Shows the marks of a transaction, locks rows until it ends, and raises their
 	 * tokens.
-	 * @param tokens the token for each row
-	 * @param election whether the rows are those of elections
+	 * @param rows have the same kind, and the same token if they have the same key
 	 * @return the tokens of at least those rows that have a greater one
 	 */
-	Map<String, Long> take(Connection connection, List<Long> marks, int timeout, Map<String, Long> tokens,
-			boolean election) throws SQLException {
+	Map<String, Long> take(Connection connection, List<Long> marks, int timeout, List<FenceRows.Row> rows)
+			throws SQLException {
+		Map<String, Long> tokens = new LinkedHashMap<>();
+		rows.forEach((row) -> tokens.put(row.key(), row.fence().token()));
+		Fence fence = rows.getFirst().fence();
+		boolean election = fence.isElection();
 		DefaultSchema schema = this.database.defaultSchema();
 		String standIn = (schema != null) ? schema.quotedName() : "";
 		String prelude = "SELECT " + ((schema != null) ? this.findTable : "NULL") + ", " + TransactionMarks.lock(marks);
 		List<Object> first = new ArrayList<>((schema != null) ? List.of(standIn) : List.of());
 		first.addAll(marks);
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
-		boolean unshared = sentTokens.areNew(tokens) && tokens.size() == 1 && !election;
+		// A former holder shares the row, so that it is rejected without a wait.
+		boolean unshared = sentTokens.areNew(tokens) && tokens.size() == 1 && !election && fence.held().getAsBoolean();
 		Answer answer = null;
 		if (canSendTogether(connection)) {
 			List<Object> values = new ArrayList<>(first);

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.fencing;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Phaser;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +56,39 @@ class PostgresFenceTableTests extends FenceTableTests {
 		fenced(1, this::increment);
 		fenced(1, () -> assertThat(this.threads.submit(() -> fenced(1, this::increment)))
 			.succeedsWithin(Duration.ofMinutes(1)));
+	}
+
+	@Test
+	void formerHolderIsRejectedWhileAnotherProcessSharesTheRow() {
+		long token = Long.MAX_VALUE - 10;
+		storeToken("shared", token + 1);
+		new TransactionTemplate(new JdbcTransactionManager(this.pool)).executeWithoutResult((successor) -> {
+			this.jdbc.queryForList("SELECT TOKEN FROM ATOMIX_FENCE FOR SHARE");
+			assertThat(this.threads.submit(() -> {
+				try (Registration lost = new Fence(Fence.LOCK, "shared", token, () -> false).bind()) {
+					fencedTemplate(this.pool).executeWithoutResult((status) -> increment());
+				}
+			})).failsWithin(Duration.ofSeconds(30))
+				.withThrowableOfType(ExecutionException.class)
+				.withCauseInstanceOf(StaleTokenException.class);
+		});
+	}
+
+	@Test
+	void firstTransactionOfAHolderIsRejectedByTheTokenOfAnotherProcess() {
+		long token = Long.MAX_VALUE - 10;
+		storeToken("first", token + 1);
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> under("first", token,
+					() -> fencedTemplate(this.pool).executeWithoutResult((status) -> increment())))
+			.withMessageContaining(Long.toString(token + 1));
+		assertThat(amount()).isZero();
+	}
+
+	// A fence of this process would make it remember the token.
+	private void storeToken(String lock, long token) {
+		under(lock, 1, () -> fencedTemplate(this.pool).executeWithoutResult((status) -> amount()));
+		assertThat(this.jdbc.update("UPDATE ATOMIX_FENCE SET TOKEN = ?", token)).isOne();
 	}
 
 	@Test
