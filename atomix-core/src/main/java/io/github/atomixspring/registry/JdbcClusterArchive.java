@@ -102,6 +102,8 @@ public final class JdbcClusterArchive implements ClusterArchive {
 
 	private static final String VALUES = "?, ?, ?, {now}, ?";
 
+	private static final String INSERT_VALUES = INSERT + "VALUES (" + VALUES + ")";
+
 	private static final List<?> NO_PIECE = List.of("-", "-", 1, new byte[1]);
 
 	/**
@@ -130,7 +132,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 
 	private volatile boolean rightsConfirmed;
 
-	/** Whether the database compresses with LZ4, or null before the first large piece. */
+	/** Whether the database compresses with LZ4, or null if that has to be found out. */
 	private volatile @Nullable Boolean lz4;
 
 	/**
@@ -155,11 +157,18 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	@Override
 	public void put(String cluster, String key, byte[] content) {
 		confirmRights();
-		// An insert either throws or stores its row, so a hidden count does not matter.
-		this.table.write((statements) -> statements.update(
-				(content.length >= LZ4_BYTES && hasLz4(statements)) ? INSERT_WITH_LZ4
-						: INSERT + "VALUES (" + VALUES + ")",
-				List.of(EntryName.of(cluster), key, content.length, content)));
+		try {
+			// An insert either throws or stores its row, so a hidden count does not
+			// matter.
+			this.table.write((statements) -> statements.update(
+					(content.length >= LZ4_BYTES && hasLz4(statements)) ? INSERT_WITH_LZ4 : INSERT_VALUES,
+					List.of(EntryName.of(cluster), key, content.length, content)));
+		}
+		catch (RuntimeException ex) {
+			// The next attempt may reach another server.
+			this.lz4 = null;
+			throw ex;
+		}
 	}
 
 	private boolean hasLz4(JdbcStatements statements) {

@@ -46,6 +46,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class PostgresArchiveTests extends JdbcArchiveContract {
 
+	private static final byte[] LARGE = "{\"article\":17}".repeat(10_000).getBytes(StandardCharsets.UTF_8);
+
 	@Override
 	String start(DatabaseServer server) throws Exception {
 		return server.postgres();
@@ -73,8 +75,7 @@ class PostgresArchiveTests extends JdbcArchiveContract {
 		SingleConnectionDataSource session = new SingleConnectionDataSource(this.owner.getUrl() + option, true);
 		try {
 			assertThat(compressionOfLargePiece(session)).isEqualTo("lz4");
-			assertThat(new JdbcTemplate(session).queryForObject("SHOW default_toast_compression", String.class))
-				.isEqualTo("pglz");
+			assertThat(defaultCompression(new JdbcTemplate(session))).isEqualTo(defaultCompression(this.operator));
 		}
 		finally {
 			session.destroy();
@@ -88,10 +89,27 @@ class PostgresArchiveTests extends JdbcArchiveContract {
 		this.operator.execute("GRANT ALL ON " + this.table + " TO PUBLIC");
 		this.operator.execute("REVOKE ALL ON " + object + " FROM PUBLIC");
 		try {
-			assertThat(compressionOfLargePiece(user)).isEqualTo("pglz");
+			assertThat(compressionOfLargePiece(user)).isEqualTo(defaultCompression(this.operator));
 		}
 		finally {
 			this.operator.execute("GRANT ALL ON " + object + " TO PUBLIC");
+		}
+	}
+
+	@Test
+	void onlyOneAttemptFailsIfLz4IsNoLongerPossible() {
+		DataSource user = createUser("restricted_" + this.table.toLowerCase(Locale.ROOT));
+		this.operator.execute("GRANT ALL ON " + this.table + " TO PUBLIC");
+		ClusterArchive running = new JdbcClusterArchive(user, this.table);
+		running.put("shop", "before", LARGE);
+		this.operator.execute("REVOKE ALL ON FUNCTION set_config FROM PUBLIC");
+		try {
+			assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> running.put("shop", "after", LARGE));
+			running.put("shop", "after", LARGE);
+			assertThat(running.get("shop", List.of("after")).get("after")).isEqualTo(LARGE);
+		}
+		finally {
+			this.operator.execute("GRANT ALL ON FUNCTION set_config TO PUBLIC");
 		}
 	}
 
@@ -102,10 +120,13 @@ class PostgresArchiveTests extends JdbcArchiveContract {
 			.isNotNull();
 	}
 
+	private static String defaultCompression(JdbcTemplate session) {
+		return session.queryForObject("SHOW default_toast_compression", String.class);
+	}
+
 	private String compressionOfLargePiece(DataSource dataSource) {
-		byte[] content = "{\"article\":17}".repeat(10_000).getBytes(StandardCharsets.UTF_8);
-		new JdbcClusterArchive(dataSource, this.table).put("shop", "large", content);
-		assertThat(this.archive.get("shop", List.of("large")).get("large")).isEqualTo(content);
+		new JdbcClusterArchive(dataSource, this.table).put("shop", "large", LARGE);
+		assertThat(this.archive.get("shop", List.of("large")).get("large")).isEqualTo(LARGE);
 		return this.operator.queryForObject("SELECT pg_column_compression(CONTENT) FROM " + this.table, String.class);
 	}
 
