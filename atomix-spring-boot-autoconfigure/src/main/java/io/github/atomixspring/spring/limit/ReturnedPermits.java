@@ -114,15 +114,26 @@ final class ReturnedPermits {
 	 * Sends the permits that no call can use here.
 	 * @return completes when all permits that are on their way have arrived
 	 */
-	synchronized CompletableFuture<Void> sendSurplus() {
+	CompletableFuture<Void> sendSurplus() {
+		// A call to the cluster may deliver permits, which take the monitor of the
+		// limiter.
+		CompletableFuture<Void> unlocked = new CompletableFuture<>();
+		CompletableFuture<Void> arrived = sendSurplusAfter(unlocked);
+		unlocked.complete(null);
+		return arrived;
+	}
+
+	private synchronized CompletableFuture<Void> sendSurplusAfter(CompletableFuture<Void> start) {
 		List<Long> batch = this.surplus.stream().filter(this::isValid).toList();
 		this.surplus.clear();
 		if (!batch.isEmpty()) {
-			this.sent = this.sent.thenCompose((earlier) -> send(batch, ATTEMPTS)).exceptionally((ex) -> {
-				// The write may have been applied. The session reports the outage.
-				logger.debug(batch.size() + " unused permits may count until their period ends", ex);
-				return null;
-			});
+			this.sent = CompletableFuture.allOf(this.sent, start)
+				.thenCompose((earlier) -> send(batch, ATTEMPTS))
+				.exceptionally((ex) -> {
+					// The write may have been applied. The session reports the outage.
+					logger.debug(batch.size() + " unused permits may count until their period ends", ex);
+					return null;
+				});
 		}
 		return this.sent;
 	}
@@ -143,8 +154,8 @@ final class ReturnedPermits {
 			if (this.scheduled) {
 				this.scheduler.schedule(this.hold, this::endHold);
 			}
-			sendSurplus();
 		}
+		sendSurplus();
 	}
 
 	private CompletableFuture<Void> send(List<Long> batch, int attempts) {
