@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * The transactions that the guarantees of a lock and of a task need, without the cluster.
- * No cluster could make that lock or task faster than they are.
+ * Under full load, no cluster could make that lock or task faster than they are.
  */
 final class BareStatements {
 

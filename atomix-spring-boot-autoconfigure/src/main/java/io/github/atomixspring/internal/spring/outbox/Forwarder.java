@@ -57,8 +57,8 @@ final class Forwarder {
 	private static final long PAUSE_WHEN_OVERTAKEN = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * For how long the next batch gathers rows if they keep coming, and nobody waits for
-	 * them. A batch costs the database and the cluster more than several tasks do.
+	 * For how long the next batch gathers rows if they keep coming, and no later call has
+	 * to wait for them. A batch costs more than several tasks do.
 	 */
 	static final long GATHERING = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -376,7 +376,7 @@ final class Forwarder {
 		/** Whether a row was committed that the current turn may have missed. */
 		private boolean added;
 
-		/** Whether a caller waits for the next turn. */
+		/** Whether a later call has to wait for the next turn. */
 		private boolean awaited;
 
 		/** Whether the next turn is put off, so that more rows share it. */
