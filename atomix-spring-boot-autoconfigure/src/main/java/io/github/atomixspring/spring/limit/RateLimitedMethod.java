@@ -141,8 +141,11 @@ final class RateLimitedMethod {
 			pass.accept(new PassedLimit(request, null, unasked));
 			return;
 		}
-		CompletableFuture<RateReservation> asked = request
-			.reserve(passed.size() + 1 == requests.size() && this.method.guarded().resultKind() != ResultKind.REACTIVE);
+		// The answer for an earlier limit asks the next one, and that for a reactive
+		// result calls the method. Neither may happen on an internal thread.
+		boolean awaited = passed.size() + 1 == requests.size()
+				&& this.method.guarded().resultKind() != ResultKind.REACTIVE;
+		CompletableFuture<RateReservation> asked = request.reserve(awaited);
 		answer.whenComplete((given, ex) -> asked.cancel(true));
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
