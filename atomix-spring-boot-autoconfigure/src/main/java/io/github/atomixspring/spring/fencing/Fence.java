@@ -86,7 +86,8 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 * @return a handle that the same thread must close to unbind the fence
 	 */
 	public Registration bind() {
-		return new WorkScope(new Grant(this.kind, this.name, this.token, this.held, true, false)).bind();
+		Grant grant = new Grant(this.kind, this.name, this.token, new ApplicationHold(this.held), true, false);
+		return new WorkScope(grant).bind();
 	}
 
 	/**
@@ -137,6 +138,14 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		return "election".equals(this.kind);
 	}
 
+	/**
+	 * Returns whether no other process can have this token. The cluster grants a token to
+	 * one instance, but an application may pass its own on.
+	 */
+	boolean isExclusive() {
+		return !(this.held instanceof ApplicationHold);
+	}
+
 	boolean isReleased() {
 		return this.held instanceof ReleasableHold hold && hold.isReleased();
 	}
@@ -155,6 +164,15 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	@Override
 	public String toString() {
 		return this.kind + " '" + this.name + "' with the token " + this.token;
+	}
+
+	private record ApplicationHold(BooleanSupplier held) implements BooleanSupplier {
+
+		@Override
+		public boolean getAsBoolean() {
+			return this.held.getAsBoolean();
+		}
+
 	}
 
 	private record ManualHold(Hold lock) implements BooleanSupplier {

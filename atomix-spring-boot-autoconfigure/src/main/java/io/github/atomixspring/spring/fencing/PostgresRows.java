@@ -116,7 +116,8 @@ final class PostgresRows {
 		first.addAll(marks);
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
 		// A former holder shares the row, so that it is rejected without a wait.
-		boolean unshared = sentTokens.areNew(tokens) && tokens.size() == 1 && !election && fence.held().getAsBoolean();
+		boolean unshared = fence.isExclusive() && sentTokens.areNew(tokens) && tokens.size() == 1 && !election
+				&& fence.held().getAsBoolean();
 		Answer answer = null;
 		if (canSendTogether(connection)) {
 			List<Object> values = new ArrayList<>(first);

@@ -38,6 +38,8 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
@@ -526,9 +528,16 @@ class FenceTableTests {
 	}
 
 	static void under(String name, long token, Runnable work) {
-		try (Registration fence = new Fence(Fence.LOCK, name, token, () -> true).bind()) {
+		try (Registration fence = grant(new Fence(Fence.LOCK, name, token, () -> true))) {
 			work.run();
 		}
+	}
+
+	/**
+	 * Binds a fence as if the cluster had granted it to this process.
+	 */
+	static Registration grant(Fence fence) {
+		return new WorkScope(new Grant(fence.kind(), fence.name(), fence.token(), fence.held(), true, false)).bind();
 	}
 
 }

@@ -65,13 +65,28 @@ class PostgresFenceTableTests extends FenceTableTests {
 		new TransactionTemplate(new JdbcTransactionManager(this.pool)).executeWithoutResult((successor) -> {
 			this.jdbc.queryForList("SELECT TOKEN FROM ATOMIX_FENCE FOR SHARE");
 			assertThat(this.threads.submit(() -> {
-				try (Registration lost = new Fence(Fence.LOCK, "shared", token, () -> false).bind()) {
+				try (Registration lost = grant(new Fence(Fence.LOCK, "shared", token, () -> false))) {
 					fencedTemplate(this.pool).executeWithoutResult((status) -> increment());
 				}
 			})).failsWithin(Duration.ofSeconds(30))
 				.withThrowableOfType(ExecutionException.class)
 				.withCauseInstanceOf(StaleTokenException.class);
 		});
+	}
+
+	@Test
+	void fenceOfTheApplicationSharesTheRowWithAnotherProcess() {
+		long token = Long.MAX_VALUE - 10;
+		storeToken("passed-on", token);
+		new TransactionTemplate(new JdbcTransactionManager(this.pool)).executeWithoutResult((other) -> {
+			this.jdbc.queryForList("SELECT TOKEN FROM ATOMIX_FENCE FOR SHARE");
+			assertThat(this.threads.submit(() -> {
+				try (Registration passedOn = new Fence(Fence.LOCK, "passed-on", token, () -> true).bind()) {
+					fencedTemplate(this.pool).executeWithoutResult((status) -> increment());
+				}
+			})).succeedsWithin(Duration.ofSeconds(30));
+		});
+		assertThat(amount()).isOne();
 	}
 
 	@Test

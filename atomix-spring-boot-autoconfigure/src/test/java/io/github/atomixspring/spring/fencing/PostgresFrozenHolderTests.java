@@ -235,7 +235,7 @@ class PostgresFrozenHolderTests {
 	}
 
 	private static void run(TransactionTemplate template, Fence fence, Runnable work) {
-		try (Registration bound = fence.bind()) {
+		try (Registration bound = FenceTableTests.grant(fence)) {
 			template.executeWithoutResult((status) -> work.run());
 		}
 	}

@@ -21,6 +21,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 
@@ -66,8 +68,10 @@ final class BareStatements {
 	}
 
 	private void credit(String kind, long row, long account) {
-		try (Registration fence = new Fence(kind, this.instance + "-" + row, this.tokens.incrementAndGet(), () -> true)
-			.bind()) {
+		// A fence of the application would take the statement that can share its row.
+		Grant grant = new Grant(kind, this.instance + "-" + row, this.tokens.incrementAndGet(), () -> true, true,
+				false);
+		try (Registration fence = new WorkScope(grant).bind()) {
 			this.accounts.credit(account);
 		}
 	}
