@@ -139,11 +139,11 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	}
 
 	/**
-	 * Returns whether no other process can have this token. The cluster grants a token to
-	 * one instance, but an application may pass its own on.
+	 * Returns whether the application has bound this fence, so that other processes may
+	 * already be using its token.
 	 */
-	boolean isExclusive() {
-		return !(this.held instanceof ApplicationHold);
+	boolean isFromApplication() {
+		return this.held instanceof ApplicationHold;
 	}
 
 	boolean isReleased() {

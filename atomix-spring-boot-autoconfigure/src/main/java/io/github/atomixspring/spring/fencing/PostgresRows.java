@@ -115,8 +115,9 @@ final class PostgresRows {
 		List<Object> first = new ArrayList<>((schema != null) ? List.of(standIn) : List.of());
 		first.addAll(marks);
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
+		boolean firstUse = sentTokens.areNew(tokens);
 		// A former holder shares the row, so that it is rejected without a wait.
-		boolean unshared = fence.isExclusive() && sentTokens.areNew(tokens) && tokens.size() == 1 && !election
+		boolean unshared = firstUse && tokens.size() == 1 && !election && !fence.isFromApplication()
 				&& fence.held().getAsBoolean();
 		Answer answer = null;
 		if (canSendTogether(connection)) {

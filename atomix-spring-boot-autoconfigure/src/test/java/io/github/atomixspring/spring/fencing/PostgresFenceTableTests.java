@@ -59,6 +59,21 @@ class PostgresFenceTableTests extends FenceTableTests {
 	}
 
 	@Test
+	void holderSharesTheRowWithAFenceOfTheApplicationThatCameFirst() {
+		// Only so great a token counts as new, whatever other tests have sent.
+		Fence copy = new Fence(Fence.LOCK, "copied", Long.MAX_VALUE - 10, () -> true);
+		TransactionTemplate transactions = fencedTemplate(this.pool);
+		Runnable work = () -> transactions.executeWithoutResult((status) -> increment());
+		try (Registration bound = copy.bind()) {
+			work.run();
+			transactions.executeWithoutResult(
+					(open) -> assertThat(this.threads.submit(() -> under(copy.name(), copy.token(), work)))
+						.succeedsWithin(Duration.ofSeconds(30)));
+		}
+		assertThat(amount()).isEqualTo(2);
+	}
+
+	@Test
 	void formerHolderIsRejectedWhileAnotherProcessSharesTheRow() {
 		long token = Long.MAX_VALUE - 10;
 		storeToken("shared", token + 1);
