@@ -20,7 +20,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,14 +121,8 @@ final class PostgresRows {
 		Answer answer = null;
 		if (canSendTogether(connection)) {
 			List<Object> values = new ArrayList<>(first);
-			if (unshared) {
-				tokens.forEach((row, token) -> Collections.addAll(values, row, token));
-				answer = sendTogether(runner, timeout, prelude + "; " + this.takeFirst, values);
-			}
-			else {
-				values.addAll(values(election, tokens));
-				answer = sendTogether(runner, timeout, prelude + "; " + this.take, values);
-			}
+			values.addAll((unshared) ? List.of(rows.getFirst().key(), fence.token()) : values(election, tokens));
+			answer = sendTogether(runner, timeout, prelude + "; " + ((unshared) ? this.takeFirst : this.take), values);
 		}
 		if (answer == null) {
 			// A firewall may also refuse a setting in a condition.
