@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * instances are short of heap or disk space. Both extend {@code UnavailableException}.
  * Make room, and try again.
  * <li>{@code LimitExceededException}: The call exceeds a limit on size or number.
+ * <li>{@link OverloadedException}: Too many calls are waiting in this instance. It
+ * extends {@code LimitExceededException}. Try again.
  * <li>{@code StaleWriteException}: The thread has lost its lock or leadership. Begin the
  * work again.
  * <li>{@code CommandRejectedException}: The cluster refused the operation. Correct the

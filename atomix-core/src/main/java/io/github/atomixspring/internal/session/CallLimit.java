@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.SizedMessage;
 import io.github.atomixspring.internal.runtime.OldGenerationProbe;
-import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ public final class CallLimit {
 	/**
 	 * The heap ({@code -Xmx}) that an instance needs for each waiting asynchronous call,
 	 * in all partitions together. A heap of 128 MiB allows about 21,000 calls, which fill
-	 * less than half of it. The next call fails with {@code LimitExceededException}.
+	 * less than half of it. The next call fails with {@code OverloadedException}.
 	 */
 	private static final int HEAP_PER_CALL = 6 << 10;
 
@@ -83,7 +83,7 @@ public final class CallLimit {
 	private void requireRoom(String node, AtomicLong ofKind) {
 		long limit = this.heap / HEAP_PER_CALL;
 		if (this.calls.get() >= limit && ofKind.get() >= MIN_CALLS) {
-			throw new LimitExceededException("Instance '" + node + "' has " + limit
+			throw new OverloadedException("Instance '" + node + "' has " + limit
 					+ " waiting calls, which is the limit for a heap of " + (this.heap >> 20)
 					+ " MiB. Start fewer asynchronous calls at a time, or raise the maximum heap (-Xmx)");
 		}
@@ -110,7 +110,7 @@ public final class CallLimit {
 		boolean large = bytes > SizedMessage.MAX_SMALL_BYTES;
 		long smallBytes = (large) ? 0 : bytes;
 		if (this.reservedBytes.get() + smallBytes > maxBytes) {
-			throw new LimitExceededException(
+			throw new OverloadedException(
 					"The calls that wait for their turn in instance '" + node + "' exceed the limit of " + maxBytes
 							+ " bytes. Make fewer calls at a time, or use smaller values");
 		}

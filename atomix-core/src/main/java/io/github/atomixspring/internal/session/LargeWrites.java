@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.statemachine.Footprint;
-import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.Registration;
 
 /**
@@ -35,7 +35,7 @@ final class LargeWrites {
 
 	/**
 	 * The heap that the waiting writes of more than 16 KiB may take, if that is at most
-	 * half of the free heap. The next one fails with {@code LimitExceededException}.
+	 * half of the free heap. The next one fails with {@code OverloadedException}.
 	 */
 	private static final long MAX_QUEUED_BYTES = 64 << 20;
 
@@ -103,9 +103,9 @@ final class LargeWrites {
 		}
 	}
 
-	private static LimitExceededException refusal(String node, long limit, String remedy) {
-		return new LimitExceededException("The call had no effect, because the large calls that wait in instance '"
-				+ node + "' would exceed the limit of " + limit + " bytes" + remedy);
+	private static OverloadedException refusal(String node, long limit, String remedy) {
+		return new OverloadedException("The call had no effect, because the large calls that wait in instance '" + node
+				+ "' would exceed the limit of " + limit + " bytes" + remedy);
 	}
 
 }
