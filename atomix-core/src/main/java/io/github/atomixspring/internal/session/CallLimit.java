@@ -50,11 +50,28 @@ public final class CallLimit {
 	 */
 	static final int MIN_CALLS = 256;
 
+	/**
+	 * What the limit on the size of waiting calls is divided by to get a reserve. Each
+	 * type of primitive has one for calls of up to 1 KiB, and one for the others, so a
+	 * flood of values leaves room for locks, limits and evictions.
+	 */
+	private static final int RESERVE_DIVISOR = 32;
+
+	private static final int MAX_SHORT_BYTES = 1024;
+
+	/**
+	 * The least that a call takes from that reserve, since it needs more heap than its
+	 * bytes.
+	 */
+	private static final int MIN_CHARGE = 128;
+
 	private final AtomicLong calls = new AtomicLong();
 
 	private final AtomicLong reservedBytes = new AtomicLong();
 
 	private final Map<Kind, AtomicLong> callsByKind = new ConcurrentHashMap<>();
+
+	private final Map<Reserve, AtomicLong> reserves = new ConcurrentHashMap<>();
 
 	private final long heap;
 
@@ -107,17 +124,9 @@ public final class CallLimit {
 	Registration reserve(String node, PrimitiveId target, long bytes, long maxBytes) {
 		AtomicLong ofKind = counter(target, true);
 		requireRoom(node, ofKind);
-		boolean large = bytes > SizedMessage.MAX_SMALL_BYTES;
-		long smallBytes = (large) ? 0 : bytes;
-		if (this.reservedBytes.get() + smallBytes > maxBytes) {
-			throw new OverloadedException(
-					"The calls that wait for their turn in instance '" + node + "' exceed the limit of " + maxBytes
-							+ " bytes. Make fewer calls at a time, or use smaller values");
-		}
-		Registration room = (large) ? this.largeWrites.reserveWrite(node, bytes)
-				: () -> this.reservedBytes.addAndGet(-bytes);
+		Registration room = (bytes > SizedMessage.MAX_SMALL_BYTES) ? this.largeWrites.reserveWrite(node, bytes)
+				: reserveSmall(node, target, bytes, maxBytes);
 		count(ofKind, 1);
-		this.reservedBytes.addAndGet(smallBytes);
 		AtomicBoolean closed = new AtomicBoolean();
 		return () -> {
 			if (closed.compareAndSet(false, true)) {
@@ -127,14 +136,43 @@ public final class CallLimit {
 		};
 	}
 
+	private Registration reserveSmall(String node, PrimitiveId target, long bytes, long maxBytes) {
+		if (this.reservedBytes.get() + bytes > maxBytes) {
+			return drawOnReserve(node, Kind.of(target, true), bytes, maxBytes);
+		}
+		this.reservedBytes.addAndGet(bytes);
+		return () -> this.reservedBytes.addAndGet(-bytes);
+	}
+
+	/**
+	 * Admits a small call for which its session has no room, or throws.
+	 * @param maxBytes the limit that the call would exceed
+	 */
+	void drawOnReserve(String node, @Nullable PrimitiveId target, long bytes, long maxBytes,
+			CompletableFuture<?> call) {
+		Registration room = drawOnReserve(node, Kind.of(target, false), bytes, maxBytes);
+		call.whenComplete((_, _) -> room.close());
+	}
+
+	private Registration drawOnReserve(String node, Kind kind, long bytes, long maxBytes) {
+		AtomicLong used = this.reserves.computeIfAbsent(new Reserve(kind, bytes <= MAX_SHORT_BYTES),
+				(_) -> new AtomicLong());
+		long charge = Math.max(bytes, MIN_CHARGE);
+		if (used.get() + charge > maxBytes / RESERVE_DIVISOR) {
+			throw new OverloadedException("The calls that wait in instance '" + node + "' exceed the limit of "
+					+ maxBytes + " bytes. Make fewer calls at a time, or use smaller values");
+		}
+		used.addAndGet(charge);
+		return () -> used.addAndGet(-charge);
+	}
+
 	private void count(AtomicLong ofKind, int change) {
 		this.calls.addAndGet(change);
 		ofKind.addAndGet(change);
 	}
 
 	private AtomicLong counter(@Nullable PrimitiveId target, boolean inPrimitive) {
-		Kind kind = (target != null) ? new Kind(target.type(), target.isReserved(), inPrimitive)
-				: new Kind(0, true, inPrimitive);
+		Kind kind = Kind.of(target, inPrimitive);
 		AtomicLong counter = this.callsByKind.get(kind);
 		return (counter != null) ? counter : this.callsByKind.computeIfAbsent(kind, (absent) -> new AtomicLong());
 	}
@@ -144,6 +182,15 @@ public final class CallLimit {
 	 * features, look like asynchronous ones to the session.
 	 */
 	private record Kind(int type, boolean reservedName, boolean inPrimitive) {
+
+		static Kind of(@Nullable PrimitiveId target, boolean inPrimitive) {
+			return (target != null) ? new Kind(target.type(), target.isReserved(), inPrimitive)
+					: new Kind(0, true, inPrimitive);
+		}
+
+	}
+
+	private record Reserve(Kind kind, boolean forShortCalls) {
 	}
 
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.statemachine.Footprint;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.Registration;
 
@@ -62,10 +63,10 @@ final class LargeWrites {
 	 */
 	Registration reserveWrite(String node, long size) {
 		long footprint = Footprint.ofArray(size);
-		Registration room = reserve(node, footprint);
+		Registration room = reserve(node, footprint, 0);
 		if (!add(this.queuedBytes, footprint, MAX_QUEUED_BYTES)) {
 			room.close();
-			throw refusal(node, MAX_QUEUED_BYTES, ". Write fewer large values at a time");
+			throw new OverloadedException(refusal(node, MAX_QUEUED_BYTES, ". Write fewer large values at a time"));
 		}
 		return () -> {
 			this.queuedBytes.addAndGet(-footprint);
@@ -75,9 +76,10 @@ final class LargeWrites {
 
 	/**
 	 * Counts data that waits to be sent.
+	 * @param before what the same call has already reserved
 	 * @return ends the count, and must be closed once
 	 */
-	Registration reserve(String node, long footprint) {
+	Registration reserve(String node, long footprint, long before) {
 		if (!add(this.bytes, footprint, MIN_BYTES)) {
 			long allowed = this.limit;
 			if (allowed == 0) {
@@ -85,8 +87,11 @@ final class LargeWrites {
 				this.limit = allowed;
 			}
 			if (!add(this.bytes, footprint, allowed)) {
-				throw refusal(node, allowed,
+				String message = refusal(node, allowed,
 						", which is half of its free heap. Write less at a time, or raise the maximum heap (-Xmx)");
+				// A call that is too large by itself would gain nothing from a retry.
+				throw (before + footprint > allowed) ? new LimitExceededException(message)
+						: new OverloadedException(message);
 			}
 		}
 		return () -> release(footprint);
@@ -103,9 +108,9 @@ final class LargeWrites {
 		}
 	}
 
-	private static OverloadedException refusal(String node, long limit, String remedy) {
-		return new OverloadedException("The call had no effect, because the large calls that wait in instance '" + node
-				+ "' would exceed the limit of " + limit + " bytes" + remedy);
+	private static String refusal(String node, long limit, String remedy) {
+		return "The call had no effect, because the large calls that wait in instance '" + node
+				+ "' would exceed the limit of " + limit + " bytes" + remedy;
 	}
 
 }

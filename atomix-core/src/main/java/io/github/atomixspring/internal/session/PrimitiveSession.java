@@ -91,11 +91,12 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Counts the data of a bulk call toward the limit on large calls.
+	 * @param before what the same call has already reserved
 	 * @return ends the count, and must be closed once
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the limit is
 	 * reached
 	 */
-	default Registration reserveHeap(long bytes) {
+	default Registration reserveHeap(long bytes, long before) {
 		return () -> {
 		};
 	}

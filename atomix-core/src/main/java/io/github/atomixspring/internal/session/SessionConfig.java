@@ -75,8 +75,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 
 	/**
 	 * The encoded size of the reads and small writes that wait for their answers, and
-	 * likewise of those that wait for their turn. The next one fails with
-	 * {@code LimitExceededException}.
+	 * likewise of those that wait for their turn. Beyond it and the reserve below, a call
+	 * fails with {@code OverloadedException}.
 	 */
 	private static final int DEFAULT_MAX_BYTES_IN_FLIGHT = 16 << 20;
 

@@ -26,14 +26,17 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.gateway.VirtualMember;
 import io.github.atomixspring.internal.protocol.BusMessages;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.SessionConfigs;
@@ -136,6 +139,41 @@ class CallLimitTests {
 	}
 
 	@Test
+	void floodOfValuesLeavesRoomForLocksAndForShortCalls() {
+		SessionClient session = connect(SessionConfigs.withByteLimits(this.config, 1 << 20, 1 << 19));
+		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "m");
+		PrimitiveId lock = PrimitiveId.of(PrimitiveType.LOCK, "l");
+		for (int burst = 0; burst < 2; burst++) {
+			List<CompletableFuture<?>> accepted = fill(() -> session.submitAwaited(put(map, 2000)));
+			accepted.addAll(fill(() -> session.submitAwaited(put(map, 1))));
+			assertThat(accepted).hasSizeBetween(512 + 256, 512 + 16 + 256 + 64);
+			assertThat(fill(() -> session.submitAwaited(new Command.Destroy(lock)))).hasSize(256);
+			this.time.runDueTasks();
+			assertThat(accepted).allMatch(CompletableFuture::isDone);
+		}
+	}
+
+	@Test
+	void floodOfCallsThatWaitForTheirTurnLeavesRoomForOtherTypes() {
+		CallLimit limit = new CallLimit(HEAP);
+		limit.reserve("n1", X, 16_000, 16_000);
+		assertThatExceptionOfType(OverloadedException.class).isThrownBy(() -> limit.reserve("n1", X, 2000, 16_000));
+		PrimitiveId lock = PrimitiveId.of(PrimitiveType.LOCK, "l");
+		limit.reserve("n1", lock, 500, 16_000).close();
+		limit.reserve("n1", lock, 500, 16_000);
+		assertThatExceptionOfType(OverloadedException.class).isThrownBy(() -> limit.reserve("n1", lock, 500, 16_000));
+	}
+
+	@Test
+	void bulkCallThatIsTooLargeByItselfIsNoOverload() {
+		LargeWrites writes = new LargeWrites(() -> 8 << 20);
+		writes.reserve("n1", 3 << 20, 0);
+		assertThatExceptionOfType(OverloadedException.class).isThrownBy(() -> writes.reserve("n1", 2 << 20, 0));
+		assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> writes.reserve("n1", 2 << 20, 3 << 20))
+			.isNotInstanceOf(OverloadedException.class);
+	}
+
+	@Test
 	void busyKeyLeavesRoomForOthers() {
 		AsyncDistributedMap<String, String> map = map(connect(this.config));
 		map.put("first", "v");
@@ -198,6 +236,10 @@ class CallLimitTests {
 		return session;
 	}
 
+	private static Command put(PrimitiveId map, int bytes) {
+		return new MapMessages.Update(map, new byte[1], new byte[bytes], 0, Condition.always(), false);
+	}
+
 	private static AsyncDistributedMap<String, String> map(SessionClient session) {
 		return Maps.create(session, "m", MapOptions.of(Codecs.strings(), Codecs.strings()), () -> {
 		}).async();
@@ -214,9 +256,7 @@ class CallLimitTests {
 			accepted.add(last);
 			last = call.get();
 		}
-		assertThat(last).failsWithin(Duration.ZERO)
-			.withThrowableThat()
-			.withCauseInstanceOf(LimitExceededException.class);
+		assertThat(last).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(OverloadedException.class);
 		return accepted;
 	}
 

@@ -47,6 +47,7 @@ import io.github.atomixspring.internal.support.StartupDelay;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -848,8 +849,8 @@ class SessionClientTests {
 			.hasMessageContainingAll("10000", X.describe());
 		this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(9_900)));
 		this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(9_900)));
-		assertThat(failure(this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(500)))))
-			.isInstanceOf(LimitExceededException.class);
+		assertThat(failure(this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(700)))))
+			.isInstanceOf(OverloadedException.class);
 		settle();
 		CompletableFuture<Result> next = add(1);
 		settle();

@@ -35,8 +35,15 @@ public final class Outages {
 	 * @param failure the failure, without the wrappers of a future
 	 */
 	public static boolean isOutage(@Nullable Throwable failure) {
-		return failure instanceof UnavailableException || failure instanceof UnknownOutcomeException
-				|| failure instanceof OverloadedException;
+		return isRefusal(failure) || failure instanceof UnknownOutcomeException;
+	}
+
+	/**
+	 * Returns whether a call has failed in an outage, and certainly had no effect.
+	 * @param failure the failure, without the wrappers of a future
+	 */
+	public static boolean isRefusal(@Nullable Throwable failure) {
+		return failure instanceof UnavailableException || failure instanceof OverloadedException;
 	}
 
 }

@@ -45,10 +45,10 @@ import io.github.atomixspring.election.AsyncDistributedLeaderElection;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.BackupDirectory;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHolder;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -339,7 +339,7 @@ class AtomixOperations {
 				|| failure instanceof BackupException) {
 			outcome = Outcome.REFUSED;
 		}
-		else if (failure instanceof UnavailableException) {
+		else if (Outages.isRefusal(failure)) {
 			outcome = Outcome.UNAVAILABLE;
 		}
 		else if (failure instanceof UnknownOutcomeException) {

@@ -29,11 +29,11 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.bridge.TaskSurveys;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
@@ -232,7 +232,7 @@ final class ConsoleOperations {
 				|| failure instanceof NoSuchJobException || failure instanceof CommandRejectedException) {
 			return ConsoleResponse.text(HttpStatus.CONFLICT, message);
 		}
-		if (failure instanceof UnavailableException) {
+		if (Outages.isRefusal(failure)) {
 			return ConsoleResponse.text(HttpStatus.SERVICE_UNAVAILABLE, message);
 		}
 		if (failure instanceof TimeoutException || failure instanceof UnknownOutcomeException) {

@@ -21,9 +21,8 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -34,7 +33,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Decides whether a call runs without a permit of one limit, because the cluster is
- * unavailable. It only sees the request for the permit, and never what the method throws.
+ * unavailable or this instance is overloaded. It only sees the request for the permit,
+ * and never what the method throws.
  */
 final class LimitBypass {
 
@@ -91,7 +91,7 @@ final class LimitBypass {
 	 */
 	LimitAnswer.@Nullable Permit afterFailure(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
-		if (!this.failOpen || !(cause instanceof UnavailableException || cause instanceof UnknownOutcomeException)) {
+		if (!this.failOpen || !Outages.isOutage(cause)) {
 			return null;
 		}
 		this.failed = true;

@@ -17,6 +17,8 @@
 package io.github.atomixspring.spring.messaging;
 
 import io.github.atomixspring.internal.runtime.Causes;
+import io.github.atomixspring.internal.spring.Outages;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -33,17 +35,17 @@ public final class ClusterOutage {
 	}
 
 	/**
-	 * Returns whether a failure or one of its causes is an {@link UnavailableException}
-	 * or an {@link UnknownOutcomeException}. An {@link UnknownDeliveryException} does not
-	 * count, because a consumer can fail to answer each time in a healthy cluster.
+	 * Returns whether a failure or one of its causes is an {@link UnavailableException},
+	 * an {@link OverloadedException} or an {@link UnknownOutcomeException}. An
+	 * {@link UnknownDeliveryException} does not count, because a consumer can fail to
+	 * answer each time in a healthy cluster.
 	 */
 	public static boolean isCauseOf(Throwable failure) {
 		return Causes.of(failure).anyMatch(ClusterOutage::isOutage);
 	}
 
 	private static boolean isOutage(Throwable cause) {
-		return cause instanceof UnavailableException
-				|| (cause instanceof UnknownOutcomeException && !(cause instanceof UnknownDeliveryException));
+		return Outages.isOutage(cause) && !(cause instanceof UnknownDeliveryException);
 	}
 
 }

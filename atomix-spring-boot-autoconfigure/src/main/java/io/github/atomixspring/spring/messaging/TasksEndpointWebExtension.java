@@ -23,6 +23,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +115,7 @@ class TasksEndpointWebExtension {
 		catch (CommandRejectedException | IllegalStateException ex) {
 			return failure(ex, 409);
 		}
-		catch (UnavailableException ex) {
+		catch (UnavailableException | OverloadedException ex) {
 			return failure(ex, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
 		}
 		catch (UnknownOutcomeException ex) {

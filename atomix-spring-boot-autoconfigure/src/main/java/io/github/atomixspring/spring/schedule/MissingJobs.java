@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;
@@ -148,7 +149,7 @@ final class MissingJobs extends AbstractLoop {
 			this.remembered = roles;
 			check(roles, this.clock.now());
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
+		catch (UnavailableException | UnknownOutcomeException | OverloadedException ex) {
 			// The clock warns of the outage, after which the other nodes need time too.
 			logger.debug("The check for missing jobs starts over", ex);
 			this.absences.clear();

@@ -26,10 +26,10 @@ import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -198,7 +198,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * @param failure why it is not confirmed
 	 */
 	private void unreleased(String name, Throwable failure, Supplier<CompletableFuture<?>> release) {
-		boolean repeated = failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
+		boolean repeated = Outages.isOutage(failure);
 		if (!repeated || this.releaseWarnings.isDue(name)) {
 			logger.warn("Release of lock '" + name + "' of ShedLock is not confirmed and " + (repeated
 					? "continues in the background: " : "the lock may stay until lockAtMostFor has passed: ")

@@ -19,9 +19,9 @@ package io.github.atomixspring.spring.web;
 import java.time.Duration;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.RejectionStatus;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.election.NotLeaderException;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
@@ -76,7 +76,7 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 		if (failure instanceof LockNotAcquiredException) {
 			return new ErrorStatus(HttpStatus.CONFLICT, SOON, reason);
 		}
-		if (failure instanceof UnavailableException || failure instanceof NotLeaderException) {
+		if (Outages.isRefusal(failure) || failure instanceof NotLeaderException) {
 			return new ErrorStatus(HttpStatus.SERVICE_UNAVAILABLE, SOON, reason);
 		}
 		// The write may have been done, so nobody is invited to repeat it.

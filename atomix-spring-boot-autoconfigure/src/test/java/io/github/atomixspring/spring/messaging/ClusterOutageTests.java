@@ -30,6 +30,8 @@ import io.github.atomixspring.messaging.ConsumerLostException;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
+import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -54,6 +56,12 @@ class ClusterOutageTests {
 			.matches(ClusterOutage::isCauseOf);
 		assertThat(new UnknownOutcomeException("7/12", "no response", null)).matches(ClusterOutage::isCauseOf);
 		assertThat(ClusterOutage.isCauseOf(new LockNotAcquiredException("taken"))).isFalse();
+	}
+
+	@Test
+	void overloadCountsButAnOversizedValueDoesNot() {
+		assertThat(new OverloadedException("Too many calls wait")).matches(ClusterOutage::isCauseOf);
+		assertThat(ClusterOutage.isCauseOf(new LimitExceededException("The value is too large"))).isFalse();
 	}
 
 	@Test

@@ -43,6 +43,7 @@ import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -209,6 +210,12 @@ class TaskOutcomeTests {
 					.asString()
 					.contains("the cluster has not answered in time")
 					.doesNotContain(SETTLES));
+	}
+
+	@Test
+	void overloadDoesNotUseUpTheOnlyAttempt() {
+		submit("overloaded", "a");
+		application("overloaded", Overloaded.class).run((context) -> awaitCalls("a1", "a2"));
 	}
 
 	@Test
@@ -424,6 +431,18 @@ class TaskOutcomeTests {
 		@TaskListener(queue = "${queue}", maxAttempts = "1")
 		void send(Task<String> task) {
 			this.calls.add(task);
+		}
+
+	}
+
+	static class Overloaded extends Recording {
+
+		@TaskListener(queue = "${queue}", maxAttempts = "1")
+		void send(Task<String> task) {
+			this.calls.add(task);
+			if (task.deliveryCount() == 1) {
+				throw new OverloadedException("Too many calls wait");
+			}
 		}
 
 	}

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.election.NotLeaderException;
@@ -80,10 +81,11 @@ class AtomixWebErrorsAutoConfigurationTests {
 			new UnknownOutcomeException("put", "unknown", null), "translated",
 			new CannotAcquireLockException("outer", new UnavailableException("The database", null)), "own",
 			new ResponseStatusException(HttpStatus.GONE, null, new UnavailableException("own", null)), "subclass",
-			new OrderLockedException());
+			new OrderLockedException(), "overloaded", new OverloadedException("overloaded"));
 
 	private static final List<String> RESPONSES = List.of("rate 429 [42]", "concurrency 429 [1]", "lock 409 [1]",
-			"leader 503 [1]", "unavailable 503 [1]", "unknown 503 []", "translated 503 [1]", "own 410 []");
+			"leader 503 [1]", "unavailable 503 [1]", "unknown 503 []", "translated 503 [1]", "own 410 []",
+			"overloaded 503 [1]");
 
 	private final AutoConfigurations configuration = AutoConfigurations.of(AtomixWebErrorsAutoConfiguration.class);
 

@@ -19,12 +19,12 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.sql.SQLException;
 
 import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.primitive.OverloadedException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -57,13 +57,12 @@ final class Failures {
 	 * Returns whether the cluster works, but refuses to store more.
 	 */
 	static boolean isLackOfRoom(@Nullable Throwable failure) {
-		return failure instanceof LimitExceededException || failure instanceof InsufficientMemoryException
-				|| failure instanceof InsufficientStorageException;
+		return (failure instanceof LimitExceededException && !(failure instanceof OverloadedException))
+				|| failure instanceof InsufficientMemoryException || failure instanceof InsufficientStorageException;
 	}
 
 	static boolean isOutageOfCluster(@Nullable Throwable failure) {
-		return (failure instanceof UnavailableException && !isLackOfRoom(failure))
-				|| failure instanceof UnknownOutcomeException;
+		return Outages.isOutage(failure) && !isLackOfRoom(failure);
 	}
 
 	/**

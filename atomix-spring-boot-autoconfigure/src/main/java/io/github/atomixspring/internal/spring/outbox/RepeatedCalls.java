@@ -28,18 +28,18 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends calls whose failures nobody can catch. In an outage the cluster may refuse calls
- * at once and without effect, so they wait here until the operation timeout. The first
- * call for each destination is repeated, and the others follow it in their order. Nothing
- * blocks, and no call is sent or completed under the lock.
+ * Sends calls whose failures nobody can catch. In an outage or an overload, calls may be
+ * refused at once and without effect, so they wait here until the operation timeout. The
+ * first call for each destination is repeated, and the others follow it in their order.
+ * Nothing blocks, and no call is sent or completed under the lock.
  */
 public final class RepeatedCalls {
 
@@ -48,6 +48,8 @@ public final class RepeatedCalls {
 	static final int MAX_BYTES = 16 << 20;
 
 	private static final int BYTES_PER_CALL = 256;
+
+	private static final int CALLS_PER_ROUND = 1024;
 
 	private final Map<String, Line> lines = new HashMap<>();
 
@@ -124,7 +126,8 @@ public final class RepeatedCalls {
 		// Only now, since what waits for this holds up the later calls of its proxy.
 		call.lastAttempt = ended;
 		answer.whenComplete((result, failure) -> {
-			if (failure != null && AtomixException.unwrap(failure) instanceof UnavailableException refusal) {
+			Throwable refusal = (failure != null) ? AtomixException.unwrap(failure) : null;
+			if (refusal != null && Outages.isRefusal(refusal)) {
 				refused(call, refusal);
 				ended.completeExceptionally(refusal);
 			}
@@ -137,7 +140,7 @@ public final class RepeatedCalls {
 		return ended;
 	}
 
-	private void refused(Call call, UnavailableException refusal) {
+	private void refused(Call call, Throwable refusal) {
 		Line line = call.line;
 		CompletableFuture<?> replacement;
 		List<Call> lost;
@@ -171,10 +174,24 @@ public final class RepeatedCalls {
 	private void resume(Line line) {
 		List<Call> calls;
 		do {
-			calls = take(line, Integer.MAX_VALUE);
-			calls.forEach(this::attempt);
+			calls = take(line, CALLS_PER_ROUND);
+			calls.forEach(this::attemptInTurn);
 		}
 		while (!calls.isEmpty());
+	}
+
+	// In an overload, a call could find the room that the one before it was just refused.
+	private void attemptInTurn(Call call) {
+		Throwable refusal;
+		synchronized (this) {
+			refusal = (call.line.pausing) ? call.line.refusal : null;
+		}
+		if (refusal != null) {
+			refused(call, refusal);
+		}
+		else {
+			attempt(call);
+		}
 	}
 
 	// Once nothing is left, new calls no longer wait.

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -128,6 +130,24 @@ class RepeatedCallsTests {
 		answer.completeExceptionally(new UnavailableException("The database cannot be used", null));
 		assertThat(replaced).isCompleted();
 		assertThat(this.timers).isEmpty();
+	}
+
+	@Test
+	void callsThatMeetAnOverloadAreRepeatedInTheirOrder() {
+		this.failure = new OverloadedException("Too many calls wait");
+		AtomicBoolean room = new AtomicBoolean();
+		List<CompletableFuture<?>> outcomes = List.of(send("a", null),
+				this.calls.send(this.session, "queue", null, 0,
+						() -> (room.get()) ? CompletableFuture.completedFuture(this.applied.add("b"))
+								: CompletableFuture.failedFuture(new OverloadedException("Too many calls wait"))),
+				send("c", null));
+		this.failure = null;
+		pause(1);
+		assertThat(this.applied).containsExactly("a");
+		room.set(true);
+		pause(1);
+		assertThat(this.applied).containsExactly("a", "b", "c");
+		assertThat(outcomes).allSatisfy((outcome) -> assertThat(outcome).isCompleted());
 	}
 
 	@Test
