@@ -35,7 +35,8 @@
  * {@code Callable}, {@code DeferredResult}, {@code SseEmitter},
  * {@code StreamingResponseBody}, {@code Stream}, {@code Iterator} or {@code Supplier}
  * does. That includes such a type, a future or a reactive type inside another result,
- * such as a {@code ResponseEntity}. Annotate the method that does the work instead.
+ * such as a {@code ResponseEntity}. Annotate the method that does the work instead. A
+ * finished value that is also a {@code Supplier}, such as a {@code Page}, is accepted.
  * {@code @RateLimited} only counts calls, so it accepts these results.
  * <li>An expression sees the names of the parameters in the bean's class. The startup
  * fails if an interface with the annotation uses such a name for another parameter.

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -36,6 +37,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * Refuses results that do their work after the method has returned, when its lock, permit
@@ -46,7 +48,7 @@ public final class LateResults {
 	/**
 	 * The types that are late with all their subtypes.
 	 */
-	private static final Set<String> LATE = Set.of(Callable.class.getName(), BaseStream.class.getName(),
+	private static final Set<String> LATE = Set.of(BaseStream.class.getName(),
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
 			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
@@ -56,12 +58,19 @@ public final class LateResults {
 	 * The types that are only late as interfaces, since a finished value can implement
 	 * them on the side.
 	 */
-	private static final Set<String> LATE_INTERFACES = Set.of(Runnable.class.getName(), Supplier.class.getName(),
-			Iterator.class.getName(), Spliterator.class.getName(), "kotlin.sequences.Sequence",
+	private static final Set<String> CURSORS = Set.of(Iterator.class.getName(), Spliterator.class.getName(),
+			"kotlin.sequences.Sequence");
+
+	/**
+	 * The types that are only late as interfaces that offer nothing else.
+	 */
+	private static final Set<String> FUNCTIONS = Set.of(Runnable.class.getName(), Supplier.class.getName(),
 			"kotlin.jvm.functions.Function0");
 
 	private static final Set<String> CONTAINERS = Set.of(Optional.class.getName(), Collection.class.getName(),
-			Map.class.getName(), "org.springframework.http.HttpEntity");
+			Map.class.getName(), "org.springframework.http.HttpEntity", "org.springframework.data.util.Streamable");
+
+	private static final String REQUEST_MAPPING = "org.springframework.web.bind.annotation.RequestMapping";
 
 	private LateResults() {
 	}
@@ -101,7 +110,7 @@ public final class LateResults {
 
 	private static Optional<Class<?>> findLate(GuardedMethod<?> method, ResolvableType result) {
 		try {
-			return findLate(result, true, new HashSet<>());
+			return findLate(method.method(), result, true, new HashSet<>());
 		}
 		catch (LinkageError | TypeNotPresentException ex) {
 			// A class that refers to an absent library must not fail the start.
@@ -111,11 +120,11 @@ public final class LateResults {
 	}
 
 	// A guard follows a future or a publisher only if that is the result itself.
-	private static Optional<Class<?>> findLate(ResolvableType type, boolean outermost, Set<String> seen) {
+	private static Optional<Class<?>> findLate(Method method, ResolvableType type, boolean outermost,
+			Set<String> seen) {
 		Class<?> raw = type.toClass();
 		boolean asynchronous = ResultKind.isAsynchronous(raw);
-		if ((asynchronous && !outermost) || supertypes(type, LATE).findAny().isPresent()
-				|| (raw.isInterface() && supertypes(type, LATE_INTERFACES).findAny().isPresent())) {
+		if ((asynchronous && !outermost) || isLate(method, type)) {
 			return Optional.of(raw);
 		}
 		// A type can contain itself, as the node of a tree does.
@@ -125,7 +134,34 @@ public final class LateResults {
 		Stream<ResolvableType> contents = (type.isArray()) ? Stream.of(type.getComponentType())
 				: ((asynchronous) ? Stream.of(type) : supertypes(type, CONTAINERS))
 					.flatMap((container) -> Stream.of(container.getGenerics()));
-		return contents.flatMap((content) -> findLate(content, false, seen).stream()).findFirst();
+		return contents.flatMap((content) -> findLate(method, content, false, seen).stream()).findFirst();
+	}
+
+	private static boolean isLate(Method method, ResolvableType type) {
+		Class<?> raw = type.toClass();
+		if (isAny(type, LATE) || (raw.isInterface() && isAny(type, CURSORS))) {
+			return true;
+		}
+		if (Callable.class.isAssignableFrom(raw)) {
+			// Spring MVC calls each Callable of a controller, whatever else it is.
+			return isOnlyAFunction(raw) || AnnotatedElementUtils.isAnnotated(method, REQUEST_MAPPING);
+		}
+		return raw.isInterface() && isAny(type, FUNCTIONS) && isOnlyAFunction(raw);
+	}
+
+	// Spring Data's Streamable is an Iterable with a single method, and also a Supplier.
+	private static boolean isOnlyAFunction(Class<?> type) {
+		return !type.isSealed() && !Iterable.class.isAssignableFrom(type)
+				&& Stream.of(type.getMethods())
+					.filter((method) -> !method.isDefault() && !Modifier.isStatic(method.getModifiers())
+							&& !ClassUtils.hasMethod(Object.class, method))
+					.map(Method::getName)
+					.distinct()
+					.count() <= 1;
+	}
+
+	private static boolean isAny(ResolvableType type, Set<String> names) {
+		return supertypes(type, names).findAny().isPresent();
 	}
 
 	private static Stream<ResolvableType> supertypes(ResolvableType type, Set<String> names) {

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.guard;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -52,12 +53,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.Slice;
+import org.springframework.data.domain.Window;
+import org.springframework.data.util.Streamable;
 import org.springframework.http.HttpEntity;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.ThrowingSupplier;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.WebAsyncTask;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
@@ -82,7 +89,8 @@ class RefusedGuardsTests {
 	@CsvSource({ "callable, Callable", "task, WebAsyncTask", "deferred, DeferredResult", "events, SseEmitter",
 			"download, StreamingResponseBody", "stream, Stream", "numbers, IntStream", "iterator, Iterator",
 			"supplier, Supplier", "optional, Stream", "future, Callable", "fluxInEntity, Flux", "fluxInMono, Flux",
-			"futures, CompletableFuture", "ownEntity, SseEmitter" })
+			"futures, CompletableFuture", "ownEntity, SseEmitter", "pageOfWork, Callable", "throwing, ThrowingSupplier",
+			"listIterator, ListIterator", "export, Export", "requestedOrder, Order" })
 	void resultThatWorksLaterIsRefused(String name, String late) {
 		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> checkResult(name))
 			.withMessageContainingAll("Results." + name, "a " + late + " does its work")
@@ -90,7 +98,9 @@ class RefusedGuardsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "entity", "anyEntity", "futureOfList", "flux", "tree", "thread", "type", "generic" })
+	@ValueSource(strings = { "entity", "anyEntity", "futureOfList", "flux", "tree", "thread", "type", "generic", "page",
+			"slice", "window", "streamable", "pageInEntity", "optionalSlice", "futureOfWindow", "monoOfPage", "price",
+			"outcome", "order" })
 	void finishedResultIsAccepted(String name) {
 		assertThatNoException().isThrownBy(() -> checkResult(name));
 	}
@@ -227,6 +237,66 @@ class RefusedGuardsTests {
 		Class<? extends Callable<?>> type();
 
 		<T extends List<T>> T generic();
+
+		Page<Callable<String>> pageOfWork();
+
+		ThrowingSupplier<String> throwing();
+
+		ListIterator<String> listIterator();
+
+		Export export();
+
+		@GetMapping
+		Order requestedOrder();
+
+		Page<String> page();
+
+		Slice<String> slice();
+
+		Window<String> window();
+
+		Streamable<String> streamable();
+
+		ResponseEntity<Page<String>> pageInEntity();
+
+		Optional<Slice<String>> optionalSlice();
+
+		CompletableFuture<Window<String>> futureOfWindow();
+
+		Mono<Page<String>> monoOfPage();
+
+		Price price();
+
+		Outcome outcome();
+
+		Order order();
+
+	}
+
+	interface Price extends Supplier<Long> {
+
+		String currency();
+
+	}
+
+	sealed interface Outcome extends Supplier<String> {
+
+	}
+
+	record Done(String get) implements Outcome {
+
+	}
+
+	record Order(String id) implements Callable<String> {
+
+		@Override
+		public String call() {
+			return this.id;
+		}
+
+	}
+
+	abstract static class Export implements Callable<String> {
 
 	}
 
