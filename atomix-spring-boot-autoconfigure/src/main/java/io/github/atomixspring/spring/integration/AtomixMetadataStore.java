@@ -17,8 +17,9 @@
 package io.github.atomixspring.spring.integration;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
@@ -82,7 +83,8 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 
 	private final DistributedMap<String, String> map;
 
-	private final Map<MetadataStoreListener, MetadataSubscription> subscriptions = new ConcurrentHashMap<>();
+	private final Map<MetadataStoreListener, MetadataSubscription> subscriptions = Collections
+		.synchronizedMap(new IdentityHashMap<>());
 
 	/**
 	 * Creates a store in the default map, whose entries never expire.

@@ -77,8 +77,8 @@ final class MetadataSubscription {
 			case UPDATED -> this.listener.onUpdate(requireNonNull(event.key()), requireNonNull(event.newValue()));
 			case REMOVED, EXPIRED ->
 				this.listener.onRemove(requireNonNull(event.key()), requireNonNull(event.oldValue()));
-			case RESYNC ->
-				logger.warn("Changes of the metadata in " + this.map + " may have been missed by " + this.listener);
+			case RESYNC -> logger.warn("Changes of the metadata in " + this.map + " may have been missed by "
+					+ this.listener.getClass().getName());
 		}
 	}
 

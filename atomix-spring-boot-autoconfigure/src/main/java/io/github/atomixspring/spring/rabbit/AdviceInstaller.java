@@ -85,7 +85,13 @@ final class AdviceInstaller extends ContainerInstaller<AbstractRabbitListenerCon
 	 * configured the container. No class can implement that interface for all versions,
 	 * because Spring AMQP 4.1 has changed the signature of its method.
 	 */
-	private record AddAdvice(@Nullable Object own) implements InvocationHandler {
+	private static final class AddAdvice implements InvocationHandler {
+
+		private final @Nullable Object own;
+
+		AddAdvice(@Nullable Object own) {
+			this.own = own;
+		}
 
 		@Override
 		public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {

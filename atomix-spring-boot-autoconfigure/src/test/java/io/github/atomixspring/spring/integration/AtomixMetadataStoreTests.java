@@ -193,6 +193,15 @@ class AtomixMetadataStoreTests {
 	}
 
 	@Test
+	void listenersThatAreEqualAreBothCalled() {
+		List<String> added = new CopyOnWriteArrayList<>();
+		this.store.addListener(new AddedKeys(added));
+		this.store.addListener(new AddedKeys(added));
+		this.store.put("key", "one");
+		await().atMost(LocalCluster.TIMEOUT).until(() -> added.equals(List.of("key", "key")));
+	}
+
+	@Test
 	void removedListenerSeesNothing() {
 		Recorder removed = new Recorder();
 		Recorder present = new Recorder();
@@ -259,6 +268,23 @@ class AtomixMetadataStoreTests {
 		@Override
 		public void onUpdate(String key, String newValue) {
 			this.changes.add("update " + key + "=" + newValue);
+		}
+
+	}
+
+	record AddedKeys(List<String> keys) implements MetadataStoreListener {
+
+		@Override
+		public void onAdd(String key, String value) {
+			this.keys.add(key);
+		}
+
+		@Override
+		public void onRemove(String key, String oldValue) {
+		}
+
+		@Override
+		public void onUpdate(String key, String newValue) {
 		}
 
 	}

@@ -121,7 +121,13 @@ final class ScopedExecutors {
 		return new DirectFieldAccessor(owner).getPropertyValue(name);
 	}
 
-	private record Decorator(@Nullable TaskDecorator own) implements TaskDecorator {
+	private static final class Decorator implements TaskDecorator {
+
+		private final @Nullable TaskDecorator own;
+
+		Decorator(@Nullable TaskDecorator own) {
+			this.own = own;
+		}
 
 		@Override
 		public Runnable decorate(Runnable task) {
@@ -132,12 +138,17 @@ final class ScopedExecutors {
 
 	}
 
-	private record Rejections(RejectedExecutionHandler own) implements RejectedExecutionHandler {
+	private static final class Rejections implements RejectedExecutionHandler {
+
+		private final RejectedExecutionHandler own;
+
+		Rejections(RejectedExecutionHandler own) {
+			this.own = own;
+		}
 
 		@Override
 		public void rejectedExecution(Runnable task, ThreadPoolExecutor pool) {
-			Runnable original = (task instanceof ScopedFuture<?> future) ? future.task() : task;
-			this.own.rejectedExecution((task instanceof ScopedTask scoped) ? scoped.task() : original, pool);
+			this.own.rejectedExecution((task instanceof ScopedTask scoped) ? scoped.task() : task, pool);
 		}
 
 	}

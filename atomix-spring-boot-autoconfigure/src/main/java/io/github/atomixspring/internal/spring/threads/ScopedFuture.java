@@ -26,13 +26,14 @@ import java.util.concurrent.TimeoutException;
  * shutdown, and purge it once it is canceled.
  *
  * @param <V> the type of the result
- * @param task the task that was submitted
  */
-record ScopedFuture<V>(RunnableFuture<V> task) implements RunnableFuture<V> {
+final class ScopedFuture<V> extends ScopedTask implements RunnableFuture<V> {
 
-	@Override
-	public void run() {
-		new ScopedTask(this.task).run();
+	private final RunnableFuture<V> task;
+
+	ScopedFuture(RunnableFuture<V> task) {
+		super(task);
+		this.task = task;
 	}
 
 	@Override

@@ -23,13 +23,19 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.util.ObjectUtils;
 
 /**
- * A task whose locks do not fence the later tasks of its thread.
- *
- * @param task the task of the application
+ * A task whose locks do not fence the later tasks of its thread. It is no record, because
+ * Spring hashes decorated tasks, and the task's own {@code hashCode} may fail.
  */
-record ScopedTask(Runnable task) implements SchedulingAwareRunnable {
+sealed class ScopedTask implements SchedulingAwareRunnable permits ScopedFuture {
+
+	private final Runnable task;
+
+	ScopedTask(Runnable task) {
+		this.task = task;
+	}
 
 	/**
 	 * Does the same for an argument that is a {@link Runnable} or a {@link Callable}.
@@ -43,6 +49,10 @@ record ScopedTask(Runnable task) implements SchedulingAwareRunnable {
 			};
 		}
 		return (task instanceof Runnable runnable) ? new ScopedTask(runnable) : task;
+	}
+
+	Runnable task() {
+		return this.task;
 	}
 
 	@Override
@@ -59,7 +69,7 @@ record ScopedTask(Runnable task) implements SchedulingAwareRunnable {
 
 	@Override
 	public String toString() {
-		return this.task.toString();
+		return ObjectUtils.identityToString(this.task);
 	}
 
 }

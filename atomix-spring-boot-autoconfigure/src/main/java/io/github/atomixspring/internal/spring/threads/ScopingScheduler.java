@@ -29,10 +29,18 @@ import org.springframework.scheduling.Trigger;
 /**
  * Makes each run of a scheduled method one piece of work, for a scheduler that cannot do
  * that with its decorator.
- *
- * @param delegate runs the methods
  */
-public record ScopingScheduler(TaskScheduler delegate) implements TaskScheduler {
+public final class ScopingScheduler implements TaskScheduler {
+
+	private final TaskScheduler delegate;
+
+	ScopingScheduler(TaskScheduler delegate) {
+		this.delegate = delegate;
+	}
+
+	public TaskScheduler delegate() {
+		return this.delegate;
+	}
 
 	@Override
 	public Clock getClock() {

@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -187,6 +188,20 @@ class HoldScopesTests {
 			executor.shutdown();
 			executor.execute(this.work);
 			assertThat(rejected).containsExactly(this.work);
+		});
+	}
+
+	@Test
+	void tasksAreNeitherHashedNorComparedNorPrinted() {
+		this.contextRunner.withBean(ThreadPoolTaskExecutor.class).run((context) -> {
+			ThreadPoolTaskExecutor executor = context.getBean(ThreadPoolTaskExecutor.class);
+			Untouchable future = new Untouchable();
+			executor.execute(future);
+			await().until(future::isDone);
+			Untouchable content = new Untouchable();
+			executor.execute(new Holding(content));
+			await().until(content::isDone);
+			assertThat(new ScopedTask(future).toString()).contains("Untouchable");
 		});
 	}
 
@@ -479,6 +494,38 @@ class HoldScopesTests {
 		@Override
 		public int compareTo(Urgent other) {
 			return 0;
+		}
+
+	}
+
+	record Holding(Runnable content) implements Runnable {
+
+		@Override
+		public void run() {
+			this.content.run();
+		}
+
+	}
+
+	static class Untouchable extends FutureTask<String> {
+
+		Untouchable() {
+			super(() -> "done");
+		}
+
+		@Override
+		public boolean equals(Object other) {
+			throw new UnsupportedOperationException("equals");
+		}
+
+		@Override
+		public int hashCode() {
+			throw new UnsupportedOperationException("hashCode");
+		}
+
+		@Override
+		public String toString() {
+			throw new UnsupportedOperationException("toString");
 		}
 
 	}
