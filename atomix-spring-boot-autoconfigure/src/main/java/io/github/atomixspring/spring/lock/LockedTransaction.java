@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
+import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
 import io.github.atomixspring.internal.spring.work.TransactionLocks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -61,11 +62,13 @@ final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Returns the transaction of the calling thread, or null if there is none.
+	 * Returns the transaction of the calling thread, or null if there is none. One
+	 * without a resource has no writes that wait for its commit, and so keeps no locks.
 	 */
 	static @Nullable LockedTransaction current() {
 		if (!TransactionSynchronizationManager.isActualTransactionActive()
-				|| !TransactionSynchronizationManager.isSynchronizationActive()) {
+				|| !TransactionSynchronizationManager.isSynchronizationActive()
+				|| ResourcelessTransactions.isCurrent()) {
 			return null;
 		}
 		for (TransactionSynchronization present : TransactionSynchronizationManager.getSynchronizations()) {

@@ -31,6 +31,7 @@ import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.annotation.Locked;
 import org.h2.jdbcx.JdbcDataSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.integration.transaction.PseudoTransactionManager;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -108,6 +110,20 @@ class LockedTransactionTests {
 			});
 			assertThat(isLocked("stock")).isFalse();
 			assertThat(stock.left("tea")).isEqualTo(999);
+		});
+	}
+
+	@Test
+	void transactionWithoutAResourceKeepsNoLock() {
+		run((context) -> {
+			PseudoTransactionManager manager = new PseudoTransactionManager();
+			WorkTransactions.of(manager);
+			Stock stock = context.getBean(Stock.class);
+			new TransactionTemplate(manager).executeWithoutResult((step) -> {
+				assertThat(stock.take(1).isHeld()).isFalse();
+				context.getBean(TransactionTemplate.class)
+					.executeWithoutResult((inner) -> assertThat(stock.take(1).isHeld()).isTrue());
+			});
 		});
 	}
 

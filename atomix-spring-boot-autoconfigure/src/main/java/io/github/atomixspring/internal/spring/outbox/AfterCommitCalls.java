@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
+import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
@@ -136,8 +137,8 @@ public final class AfterCommitCalls implements CallerTransaction {
 			return writeAfterCompletion(call) ? CompletableFuture.completedFuture(null)
 					: deferReactive(call, requested, send);
 		}
-		// A read-only transaction has nothing to commit with.
-		PendingCalls.Delivery delivery = ThreadTransaction.isReadOnly() ? null : write(call, requested, send);
+		PendingCalls.Delivery delivery = waitsForCommit(requested && !call.needsOrder()) ? write(call, requested, send)
+				: null;
 		if (delivery == null) {
 			return null;
 		}
@@ -148,6 +149,15 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	private static boolean isInThreadTransaction() {
 		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive();
+	}
+
+	/**
+	 * Returns whether the thread's transaction holds a call back. One that is read-only
+	 * or has no resource has nothing to commit with, but the latter can still be waited
+	 * for.
+	 */
+	private static boolean waitsForCommit(boolean requested) {
+		return !ThreadTransaction.isReadOnly() && (requested || !ResourcelessTransactions.isCurrent());
 	}
 
 	// Spring only logs the failure of a @TransactionalEventListener, so a call that the
@@ -198,7 +208,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 			return false;
 		}
 		if (isInThreadTransaction()) {
-			return !ThreadTransaction.isReadOnly() && !WorkTransactions.hasEnded();
+			return waitsForCommit(false) && !WorkTransactions.hasEnded();
 		}
 		ReactiveTransaction transaction = writingReactiveTransaction();
 		return transaction != null && !transaction.hasCommitted();
@@ -207,7 +217,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	@Override
 	public boolean writesRow(boolean requested) {
 		return (requested || this.always.getAsBoolean())
-				&& (isInThreadTransaction() ? !ThreadTransaction.isReadOnly() : outboxAfterCompletion() != null);
+				&& (isInThreadTransaction() ? waitsForCommit(requested) : outboxAfterCompletion() != null);
 	}
 
 	@Override
@@ -225,7 +235,9 @@ public final class AfterCommitCalls implements CallerTransaction {
 				throw NoRowException
 					.withoutOutbox("its Atomix instance is not the primary Atomix bean of an application context");
 			}
-			return this.outboxes.require().write(call, ThreadTransaction.current().isForeign());
+			// A connection that is only bound for reuse may never commit.
+			return this.outboxes.require()
+				.write(call, ThreadTransaction.current().isForeign() || ResourcelessTransactions.isCurrent());
 		}
 		catch (NoRowException ex) {
 			return withoutRow(call, requested, ex, WorkTransactions.hasEnded(), send);
