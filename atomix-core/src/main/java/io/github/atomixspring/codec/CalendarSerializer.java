@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.codec;
 
+import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -28,6 +29,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.type.WritableTypeId;
 import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
@@ -67,8 +69,13 @@ final class CalendarSerializer extends StdSerializer<Calendar> {
 			this.without.serialize(value, generator, context);
 			return;
 		}
-		generator.writeString(DateTimeFormatter.ISO_OFFSET_DATE_TIME
-			.format(ZonedDateTime.ofInstant(value.toInstant(), zone.toZoneId())) + "[" + zone.getID() + "]");
+		try {
+			generator.writeString(DateTimeFormatter.ISO_OFFSET_DATE_TIME
+				.format(ZonedDateTime.ofInstant(value.toInstant(), zone.toZoneId())) + "[" + zone.getID() + "]");
+		}
+		catch (DateTimeException ex) {
+			throw DatabindException.from(generator, "The zone of a calendar has no known ID", ex);
+		}
 	}
 
 	@Override

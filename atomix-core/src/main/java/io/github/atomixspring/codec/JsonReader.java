@@ -36,12 +36,29 @@ final class JsonReader {
 
 	private final Map<Scope, ObjectReader> readers = new ConcurrentHashMap<>();
 
+	private volatile @Nullable JsonReader precise;
+
 	JsonReader(JsonMappers mappers, JavaType type) {
 		this.mappers = mappers;
 		this.type = type;
 	}
 
+	/**
+	 * Returns the reader of the JSON of the {@link PreciseForm}.
+	 */
+	JsonReader precise() {
+		JsonReader reader = this.precise;
+		if (reader == null) {
+			reader = new JsonReader(this.mappers.precise(), this.type);
+			this.precise = reader;
+		}
+		return reader;
+	}
+
 	@Nullable Object read(byte[] bytes) {
+		if (!this.mappers.isPrecise() && PreciseForm.isMarked(bytes)) {
+			return precise().read(PreciseForm.json(bytes));
+		}
 		// Marks are rare, and indexOf rules them out much faster than a loop.
 		String text = new String(bytes, StandardCharsets.ISO_8859_1);
 		byte[] exact = (text.indexOf(ExactProperties.ESCAPE) >= 0) ? ExactProperties.select(bytes) : null;
@@ -102,7 +119,10 @@ final class JsonReader {
 	}
 
 	private ObjectReader reader(Scope scope) {
-		return this.readers.computeIfAbsent(scope, (key) -> this.mappers.get(key).readerFor(this.type));
+		return this.readers.computeIfAbsent(scope, (key) -> {
+			ObjectReader reader = this.mappers.get(key).readerFor(this.type);
+			return this.mappers.isPrecise() ? reader.withAttribute(JavaType.class, this.type) : reader;
+		});
 	}
 
 }

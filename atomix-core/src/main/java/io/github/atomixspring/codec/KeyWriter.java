@@ -62,8 +62,10 @@ final class KeyWriter {
 		this.mappers = mappers;
 		this.checked = new JsonWriter(mappers, type, reader, Use.KEYS, maxBytes);
 		this.reader = reader;
-		this.forms = Stream.of(Scope.SHOWN, Scope.WHOLE, Scope.EXTENDED, Scope.EXACT, Scope.FIELDS, Scope.GETTERS)
-			.map(Form::new)
+		this.forms = Stream
+			.concat(Stream.of(Scope.SHOWN, Scope.WHOLE, Scope.EXTENDED, Scope.EXACT, Scope.FIELDS, Scope.GETTERS)
+				.map((scope) -> new Form(scope, false)),
+					Stream.of(Scope.FIELDS, Scope.GETTERS).map((scope) -> new Form(scope, true)))
 			.toList();
 		this.formerFields = new UnsetFields(() -> mappers.former().writerFor(type), reader::read);
 		this.kotlin = hasKotlin(type);
@@ -121,10 +123,15 @@ final class KeyWriter {
 	 * @param bytes what this or an earlier release writes for it
 	 */
 	KeyForm formOf(Object key, byte[] bytes) {
-		return Stream.concat(this.forms.stream().map((form) -> form.unset), Stream.of(this.formerFields))
-			.map((fields) -> fields.find(key, bytes))
+		boolean precise = PreciseForm.isMarked(bytes);
+		byte[] json = PreciseForm.json(bytes);
+		return Stream
+			.concat(this.forms.stream().filter((form) -> form.precise == precise).map((form) -> form.unset),
+					Stream.of(this.formerFields))
+			.map((fields) -> fields.find(key, json))
 			.filter(Objects::nonNull)
 			.findFirst()
+			.map((found) -> new KeyForm(bytes, found.unset()))
 			.orElseGet(() -> KeyForm.exact(bytes));
 	}
 
@@ -135,10 +142,9 @@ final class KeyWriter {
 	@Nullable String findDrift(byte[] stored, boolean retyped) {
 		try {
 			Object key = this.reader.read(stored);
-			return (key != null)
-					? KeyDrift.describe(stored, write(key, (loss) -> new CodecException(loss.reason(), null)).bytes(),
-							(name) -> KeyEquality.findOptedOut(key).contains(StateFields.normalize(name)))
-					: null;
+			return (key != null) ? KeyDrift.describe(PreciseForm.json(stored),
+					PreciseForm.json(write(key, (loss) -> new CodecException(loss.reason(), null)).bytes()),
+					(name) -> KeyEquality.findOptedOut(key).contains(StateFields.normalize(name))) : null;
 		}
 		catch (CodecException ex) {
 			return null; // a lookup of such a key is refused
@@ -174,10 +180,15 @@ final class KeyWriter {
 		private final KeyEquality equality = new KeyEquality(this::write,
 				(bytes) -> read(bytes, KeyWriter.this.reader::read));
 
-		private final UnsetFields unset = new UnsetFields(this::writer, KeyWriter.this.reader::read);
+		private final boolean precise;
 
-		Form(Scope scope) {
+		private final UnsetFields unset;
+
+		Form(Scope scope, boolean precise) {
 			this.scope = scope;
+			this.precise = precise;
+			this.unset = new UnsetFields(this::writer,
+					(precise ? KeyWriter.this.reader.precise() : KeyWriter.this.reader)::read);
 		}
 
 		WrittenKey.Form kind() {
@@ -189,12 +200,13 @@ final class KeyWriter {
 		}
 
 		private ObjectWriter writer() {
-			return KeyWriter.this.checked.writer(this.scope);
+			return (this.precise ? KeyWriter.this.checked.precise() : KeyWriter.this.checked).writer(this.scope);
 		}
 
 		byte @Nullable [] write(Object key) {
 			try {
-				return writer().writeValueAsBytes(key);
+				byte[] json = writer().writeValueAsBytes(key);
+				return this.precise ? PreciseForm.mark(json) : json;
 			}
 			catch (JacksonException | StackOverflowError ex) {
 				return null; // the key has another form

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.codec;
 
+import java.io.File;
 import java.lang.reflect.Modifier;
+import java.security.CodeSource;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.util.ClassUtil;
 
@@ -64,6 +67,31 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 
 	private static final int MAX_STEPS = 12;
 
+	/**
+	 * Returns this loss with a remedy that does not ask to change a library.
+	 * @param owner the class that has the property, or an object of it
+	 */
+	Loss in(@Nullable Object owner) {
+		Class<?> type = (owner instanceof Class<?> named) ? named : (owner != null) ? owner.getClass() : null;
+		return (type != null && isOfLibrary(type)) ? new Loss(this.reason, copyOf(type), this.cause) : this;
+	}
+
+	/**
+	 * Returns whether a class is from a jar other than the one that was started. In an
+	 * executable jar, the classes of the application are in a directory.
+	 */
+	private static boolean isOfLibrary(Class<?> type) {
+		CodeSource source = type.getProtectionDomain().getCodeSource();
+		String jar = (source != null) ? String.valueOf(source.getLocation()).replaceAll("!/$", "").replaceAll(".*/", "")
+				: "";
+		return jar.endsWith(".jar") && !jar.equals(new File(System.getProperty("java.class.path", "")).getName());
+	}
+
+	private static String copyOf(Class<?> type) {
+		return type.getName()
+				+ " belongs to a library, so copy the data that you need from it into a record of your own, and store that";
+	}
+
 	static Loss ofChange(String reason) {
 		return new Loss(reason, CHANGED, null);
 	}
@@ -96,7 +124,25 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 			return new Loss(place + " is nested too deeply or contains itself", CYCLE, ex);
 		}
 		return new Loss(place + " could not be written (" + reason(ex) + ")",
-				"Fix the cause of this exception, or leave the field out with @NotStored", ex);
+				"Fix the cause of this exception, or leave the field out with @NotStored", ex)
+			.in(ownerOf(ex));
+	}
+
+	private static @Nullable Object ownerOf(JacksonException ex) {
+		if (ex instanceof ValueInstantiationException failed && failed.getType() != null) {
+			return failed.getType().getRawClass();
+		}
+		if (ex instanceof MismatchedInputException input && input.getTargetType() != null
+				&& isOfLibrary(input.getTargetType())) {
+			return input.getTargetType();
+		}
+		return ex.getPath()
+			.reversed()
+			.stream()
+			.filter((step) -> step.getPropertyName() != null && !(step.from() instanceof Map))
+			.findFirst()
+			.map(JacksonException.Reference::from)
+			.orElse(null);
 	}
 
 	/**
@@ -113,11 +159,13 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 				: List.of();
 		if (!hidden.isEmpty()) {
 			return new Loss(at(path(ex.getPath())) + " could not be created again without '"
-					+ String.join("', '", hidden) + "'", "Make that field optional, or annotate it with @Stored", ex);
+					+ String.join("', '", hidden) + "'", "Make that field optional, or annotate it with @Stored", ex)
+				.in(ownerOf(ex));
 		}
 		JavaType type = (ex instanceof InvalidDefinitionException invalid) ? invalid.getType() : null;
-		return new Loss(at(path(ex.getPath())) + " could not be read again (" + reason(ex) + ")",
-				(type != null) ? remedyFor(type.getRawClass()) : CHANGED, ex);
+		String reason = at(path(ex.getPath())) + " could not be read again (" + reason(ex) + ")";
+		Loss loss = new Loss(reason, (type != null) ? remedyFor(type.getRawClass()) : CHANGED, ex);
+		return (type == null || ClassUtil.isJDKClass(type.getRawClass())) ? loss.in(ownerOf(ex)) : loss;
 	}
 
 	/**
@@ -128,15 +176,18 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 		if (ClassUtil.isJDKClass(type)) {
 			return "Use a type other than " + name;
 		}
+		if (KotlinSupport.isMissingFor(type)) {
+			return "Add tools.jackson.module:jackson-module-kotlin to the class path";
+		}
+		if (isOfLibrary(type)) {
+			return copyOf(type);
+		}
 		if (Modifier.isAbstract(type.getModifiers())) {
 			return "Declare a class in place of " + name
 					+ ", make that type sealed, or annotate it with @JsonTypeInfo and @JsonSubTypes";
 		}
 		if (ClassUtil.isNonStaticInnerClass(type)) {
 			return "Make " + name + " a static class";
-		}
-		if (KotlinSupport.isMissingFor(type)) {
-			return "Add tools.jackson.module:jackson-module-kotlin to the class path";
 		}
 		return "Give " + name + " a constructor without parameters, or one with a parameter for each field (compiled"
 				+ " with -parameters), or annotate a constructor with @JsonCreator";

@@ -86,15 +86,18 @@ final class StateDeserializers extends ValueDeserializerModifier {
 	 * Reads a value, with the help of its usual deserializer.
 	 */
 	@FunctionalInterface
-	private interface Reading {
+	interface Reading {
 
 		Object read(ValueDeserializer<?> usual, JsonParser parser, DeserializationContext context);
 
 	}
 
-	private static final class Intercepting extends DelegatingDeserializer {
+	/**
+	 * Puts a {@link Reading} in the place of a deserializer.
+	 */
+	static class Intercepting extends DelegatingDeserializer {
 
-		private final Reading reading;
+		final Reading reading;
 
 		Intercepting(ValueDeserializer<?> usual, Reading reading) {
 			super(usual);

@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -111,7 +110,7 @@ class ReadBackTests {
 		assertRefused(codec(Claims.class), claims, "'values[key]'");
 		Profile profile = new Profile();
 		profile.roles = Set.of("admin");
-		assertRefused(codec(Profile.class), profile, "'roles'");
+		assertThat(StoredValues.readBack(profile).roles).isEqualTo(Set.of("admin"));
 	}
 
 	@Test
@@ -124,11 +123,11 @@ class ReadBackTests {
 
 	@Test
 	void everyWriteIsChecked() {
-		JsonCodec<JsonCodecTests.Maybe> codec = codec(JsonCodecTests.Maybe.class);
+		JsonCodec<JsonCodecTests.Any> codec = codec(JsonCodecTests.Any.class);
 		for (int i = 0; i < 300; i++) {
-			codec.encode(new JsonCodecTests.Maybe(Optional.empty()));
+			codec.encode(new JsonCodecTests.Any(5));
 		}
-		assertRefused(codec, new JsonCodecTests.Maybe(null), "'content'");
+		assertRefused(codec, new JsonCodecTests.Any(5L), "'content'");
 	}
 
 	@Test

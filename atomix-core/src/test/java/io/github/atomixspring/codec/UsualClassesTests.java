@@ -81,7 +81,6 @@ class UsualClassesTests {
 		record Seats(BitSet taken, Map<BitSet, Set<BitSet>> plans) {
 		}
 		Seats seats = new Seats(bits(5), Map.of(bits(1), Set.of(bits(2), bits(3))));
-		StoredValues.assertRefused(new Seats(bits(5), Map.of()), "'taken", "JsonCodecs");
 		SimpleModule module = new SimpleModule("bits").addSerializer(BitSet.class, new ValueSerializer<BitSet>() {
 
 			@Override

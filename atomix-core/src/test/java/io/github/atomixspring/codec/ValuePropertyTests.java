@@ -20,6 +20,7 @@ import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,10 +74,11 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.type.TypeFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that whatever {@link JsonCodec} takes comes back equal, over types and values
- * that are made up.
+ * Tests that {@link JsonCodec} takes all values of its types, and that they come back
+ * equal. Types and values are made up, and {@code -Dseed} draws others.
  */
 @Tag("full-length")
 class ValuePropertyTests {
@@ -85,39 +87,45 @@ class ValuePropertyTests {
 
 	private static final List<String> ZONES = ZoneId.getAvailableZoneIds().stream().sorted().toList();
 
-	private final Random random = new Random(20261222);
+	private final Random random = new Random(Long.getLong("seed", 20261222));
 
 	private final Map<Type, Supplier<Object>> leaves = leaves();
 
+	private boolean nullReferences = true;
+
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1, 2, 3 })
-	void whatIsTakenComesBackEqual(int depth) {
-		int taken = 0;
-		int refused = 0;
-		for (int i = 0; i < 1_500; i++) {
+	void eachValueIsTakenAndComesBackEqual(int depth) {
+		for (int i = 0; i < 700; i++) {
 			Shape shape = shape(depth);
 			Object value = shape.values().get();
 			Codec<Object> codec = Codecs.json(shape.type());
-			byte[] bytes;
-			try {
-				bytes = codec.encode(value);
-			}
-			catch (CodecException ex) {
-				refused++;
-				assertThat(ex).hasMessageContaining("as JSON");
-				assertThat(cameBackEqual(shape.type(), value)).as("%s of %s: %s", value, shape.type(), ex.getMessage())
-					.isFalse();
-				continue;
-			}
-			taken++;
+			byte[] bytes = encode(codec, value);
 			Object read = codec.decode(bytes);
 			assertThat(read).as("%s", shape.type()).isEqualTo(value);
 			assertThat(codec.encode(read)).as("%s of %s", value, shape.type()).isEqualTo(bytes);
 			assertThat(((JsonCodec<Object>) codec).isSame(shape.copy().apply(value), read))
 				.as("%s of %s", value, shape.type())
 				.isTrue();
+			assertThat(codec.decode(((JsonCodec<Object>) codec).forCaches().encode(value))).as("%s", shape.type())
+				.isEqualTo(value);
+			assertEarlierReleasesDoNotMisread(bytes);
 		}
-		assertThat(taken).isGreaterThan(20 * refused);
+	}
+
+	private static byte[] encode(Codec<Object> codec, Object value) {
+		try {
+			return codec.encode(value);
+		}
+		catch (CodecException ex) {
+			throw new AssertionError(value + " was refused: " + ex.getMessage(), ex);
+		}
+	}
+
+	private static void assertEarlierReleasesDoNotMisread(byte[] bytes) {
+		if (PreciseForm.isMarked(bytes)) {
+			assertThatExceptionOfType(JacksonException.class).isThrownBy(() -> JsonMappers.FORMER.readTree(bytes));
+		}
 	}
 
 	@Test
@@ -133,7 +141,9 @@ class ValuePropertyTests {
 
 	@Test
 	void whatTheFirstReleaseWroteIsReadAndCanBeWritten() {
-		for (int i = 0; i < 3_000; i++) {
+		// It wrote nothing for a field without a getter, which is now read as empty.
+		this.nullReferences = false;
+		for (int i = 0; i < 2_000; i++) {
 			Shape shape = shape(this.random.nextInt(4));
 			Object value = shape.values().get();
 			if (cameBackEqual(shape.type(), value)) {
@@ -162,7 +172,7 @@ class ValuePropertyTests {
 			return new Shape(type, Objects.requireNonNull(this.leaves.get(type)), Function.identity());
 		}
 		Shape inner = shape(this.random.nextInt(depth));
-		return switch (this.random.nextInt(9)) {
+		return switch (this.random.nextInt(10)) {
 			case 0 -> new Shape(TYPES.constructCollectionType(List.class, javaType(inner)),
 					() -> many(inner, new ArrayList<>()), (value) -> copy(inner, value, new ArrayList<>(), false));
 			case 1 -> new Shape(TYPES.constructCollectionType(Set.class, javaType(inner)),
@@ -186,6 +196,11 @@ class ValuePropertyTests {
 			case 7 -> new Shape(TYPES.constructParametricType(Built.class, javaType(inner)),
 					() -> new Built.Builder<>().withContent(value(inner)).build(),
 					(value) -> new Built.Builder<>().withContent(copy(inner, ((Built<?>) value).content)).build());
+			case 8 -> new Shape(
+					TYPES.constructParametricType(pick(List.of(Collection.class, Iterable.class)), javaType(inner)),
+					() -> many(inner, this.random.nextBoolean() ? new HashSet<>() : new ArrayList<>()),
+					(value) -> copy(inner, value, (value instanceof Set) ? new HashSet<>(512) : new ArrayList<>(),
+							value instanceof Set));
 			default -> new Shape(TYPES.constructParametricType(Fixed.class, javaType(inner)), () -> {
 				Fixed<Object> fixed = new Fixed<>();
 				many(inner, fixed.getLines());
@@ -203,8 +218,8 @@ class ValuePropertyTests {
 	}
 
 	private @Nullable Object value(Shape shape) {
-		// Null in place of an Optional is refused.
-		return (this.random.nextInt(8) == 0 && !javaType(shape).isReferenceType()) ? null : shape.values().get();
+		return (this.random.nextInt(8) == 0 && (this.nullReferences || !javaType(shape).isReferenceType())) ? null
+				: shape.values().get();
 	}
 
 	private static @Nullable Object copy(Shape shape, @Nullable Object value) {
@@ -230,7 +245,7 @@ class ValuePropertyTests {
 	private Object entries(Shape keys, Shape values) {
 		Map<Object, @Nullable Object> map = new HashMap<>();
 		for (int i = this.random.nextInt(4); i > 0; i--) {
-			map.put(keys.values().get(), value(values));
+			map.put(value(keys), value(values));
 		}
 		return map;
 	}
@@ -239,7 +254,7 @@ class ValuePropertyTests {
 		Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
 		List<Map.Entry<?, ?>> entries = new ArrayList<>(((Map<?, ?>) value).entrySet());
 		Collections.reverse(entries);
-		entries.forEach((entry) -> copy.put(keys.copy().apply(entry.getKey()), copy(values, entry.getValue())));
+		entries.forEach((entry) -> copy.put(copy(keys, entry.getKey()), copy(values, entry.getValue())));
 		return copy;
 	}
 
@@ -298,6 +313,10 @@ class ValuePropertyTests {
 		types.put(Operation.class, () -> pick(List.of(Operation.values())));
 		types.put(Derived.class, () -> new Derived(text(), this.random.nextLong()));
 		types.put(Word.class, () -> new Word(text()));
+		types.put(Timestamp.class, () -> AwkwardValues.timestamp(this.random.nextInt() * 1_000L, instant().getNano()));
+		AwkwardValues.byType()
+			.forEach((type, values) -> types.merge(type, () -> pick(values),
+					(usual, awkward) -> () -> (this.random.nextBoolean() ? usual : awkward).get()));
 		return types;
 	}
 
