@@ -43,11 +43,15 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 	JsonLine write() {
 		JobSettings job = this.stored.settings();
 		Schedule schedule = job.schedule();
-		JsonLine line = new JsonLine().put("type", TYPE)
-			.put("name", this.name)
-			.put("handler", this.stored.handler())
-			// In JSON, a line break can only be white space.
-			.putJson("argument", this.stored.argument().replace('\r', ' ').replace('\n', ' ').trim());
+		JsonLine line = new JsonLine().put("type", TYPE).put("name", this.name).put("handler", this.stored.handler());
+		// In JSON, a line break can only be white space.
+		String argument = this.stored.argument().replace('\r', ' ').replace('\n', ' ').trim();
+		if (JsonLine.canEmbed(argument)) {
+			line.putJson("argument", argument);
+		}
+		else {
+			line.put("argumentText", this.stored.argument());
+		}
 		if (schedule.kind() == Schedule.Kind.CRON) {
 			line.put("cron", schedule.crons().get(0).expression()).put("zone", schedule.crons().get(0).zone());
 		}
@@ -72,7 +76,9 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 	static ScheduleLine read(JsonLine line, ClusterJobs jobs) {
 		String name = line.required("name");
 		String handler = line.required("handler");
-		String argument = line.json("argument").orElseThrow(() -> JsonLine.missing("argument"));
+		String argument = line.json("argument")
+			.or(() -> line.text("argumentText"))
+			.orElseThrow(() -> JsonLine.missing("argument"));
 		Instant next = line.time("next").orElse(null);
 		JobSchedule schedule = readSchedule(line, next != null);
 		jobs.checkStored(name, schedule, handler);

@@ -22,9 +22,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -151,9 +153,20 @@ class WorkTransferTests {
 		assertThat(this.jobs.job("a").next()).isEqualTo("2100-01-01T00:00:00Z");
 	}
 
+	@Test
+	void argumentThatIsNoPlainJsonComesBack() throws IOException {
+		Timestamp micros = Timestamp.from(Instant.ofEpochSecond(1, 1_000));
+		this.jobs.schedule("a", JobSchedule.fixedRate(Duration.ofDays(1)), "report", micros);
+		String file = export(this.transfer);
+		clear();
+		load(file);
+		assertThat(this.jobs.argument("a", Timestamp.class)).contains(micros);
+	}
+
 	static Stream<Arguments> contents() {
 		return Stream.of(Arguments.of(new Mail("anna"), "{'to':'anna'}"), Arguments.of(12599L, "12599"),
 				Arguments.of("17", "'17'"), Arguments.of("", "''"), Arguments.of(DayOfWeek.MONDAY, "'MONDAY'"),
+				Arguments.of(Timestamp.from(Instant.ofEpochSecond(1, 1_000)), "'\\'1970-01-01T00:00:01.000001000Z"),
 				Arguments.of(new byte[] { -1, 0 }, "'/wA='"),
 				Arguments.of("[1000,\n2000]".getBytes(StandardCharsets.UTF_8), "'[1000,\\n2000]'"),
 				Arguments.of("[1000,2000] ".getBytes(StandardCharsets.UTF_8), "'[1000,2000] '"),
