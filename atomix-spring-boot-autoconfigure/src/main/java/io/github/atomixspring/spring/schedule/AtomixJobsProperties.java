@@ -29,7 +29,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixJobsProperties {
 
 	/**
-	 * Whether this instance runs its jobs. It can control them either way.
+	 * Whether this instance runs its jobs. It can control them either way. If this is
+	 * set, jobs with @Scheduled do not need @EnableScheduling.
 	 */
 	private boolean autoStartup = true;
 

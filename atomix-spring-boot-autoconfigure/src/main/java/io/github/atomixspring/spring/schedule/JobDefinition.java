@@ -66,7 +66,7 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 	 * takes only runs that were triggered manually.
 	 */
 	boolean manualOnly() {
-		return this.settings.hasEndlessDelay();
+		return this.settings.hasEndlessDelay() || this.work.isManualOnly();
 	}
 
 	boolean isAnnotated() {
@@ -106,8 +106,16 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 
 		/**
 		 * Refuses what only shows once all beans exist, before any work begins.
+		 * @param starting whether the job is being started, even if work is held back
 		 */
-		default void check() {
+		default void check(boolean starting) {
+		}
+
+		/**
+		 * Returns whether this node must not run the job by its schedule.
+		 */
+		default boolean isManualOnly() {
+			return false;
 		}
 
 		/**

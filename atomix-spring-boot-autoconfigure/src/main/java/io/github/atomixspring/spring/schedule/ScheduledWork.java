@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.fencing.ExactlyOnce;
@@ -38,7 +37,7 @@ final class ScheduledWork implements JobDefinition.Work {
 
 	private static final Log logger = LogFactory.getLog(ScheduledWork.class);
 
-	private final AtomicBoolean warned = new AtomicBoolean();
+	private final boolean scheduled;
 
 	private final boolean hasCronWithoutZone;
 
@@ -55,6 +54,7 @@ final class ScheduledWork implements JobDefinition.Work {
 	ScheduledWork(JobMethod method, JobAnnotations annotations, SchedulingSetup setup,
 			@Nullable ExactlyOnce exactlyOnce) {
 		this.method = method;
+		this.scheduled = !method.scheduled().isEmpty();
 		this.qualifier = annotations.scheduler();
 		this.hasCronWithoutZone = annotations.hasCronWithoutZone();
 		this.setup = setup;
@@ -67,24 +67,28 @@ final class ScheduledWork implements JobDefinition.Work {
 	}
 
 	@Override
-	public void check() {
-		scheduler();
+	public void check(boolean starting) {
+		if (!(scheduler() instanceof NoOpTaskScheduler) && isManualOnly() && !this.setup.isTest()
+				&& (starting || !this.setup.isHeldBack())) {
+			throw this.method.invalid("has @Scheduled, but @EnableScheduling is absent or switched off",
+					"Add @EnableScheduling, or set 'atomix.jobs.auto-startup=true' to run jobs without it. If this "
+							+ "instance is to run no jobs, set 'atomix.jobs.auto-startup=false'. For a script or a "
+							+ "migration, set 'atomix.work.start=never' and 'atomix.mode=client'");
+		}
+	}
+
+	@Override
+	public boolean isManualOnly() {
+		return this.scheduled && this.setup.isSwitchedOff();
 	}
 
 	@Override
 	public boolean prepare() {
-		boolean scheduled = !this.method.scheduled().isEmpty();
 		TaskScheduler scheduler = scheduler();
-		if (scheduled && scheduler instanceof NoOpTaskScheduler) {
+		if (this.scheduled && scheduler instanceof NoOpTaskScheduler) {
 			logger.warn(this.method + " does not run on this instance, whose scheduler is a NoOpTaskScheduler. Remove"
 					+ " that bean if the job is to run. Otherwise set 'atomix.jobs.auto-startup=false'");
 			return false;
-		}
-		if (scheduled && !this.setup.isSchedulingEnabled() && !this.warned.getAndSet(true)) {
-			logger.warn(this.method + " runs although @EnableScheduling is absent or switched off, and keeps the"
-					+ " process alive. For a script or a migration, set 'atomix.work.start=never' and"
-					+ " 'atomix.mode=client'. To turn off only the jobs, set 'atomix.jobs.auto-startup=false'."
-					+ " Otherwise add @EnableScheduling");
 		}
 		this.context = this.setup.runContext(scheduler);
 		return true;

@@ -17,21 +17,29 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.task.SimpleAsyncTaskSchedulerBuilder;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.boot.thread.Threading;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.scheduling.support.NoOpTaskScheduler;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds the scheduler and the observation registry that the application has set up for
@@ -39,17 +47,46 @@ import org.springframework.scheduling.support.NoOpTaskScheduler;
  */
 final class SchedulingSetup {
 
-	private final BeanFactory beanFactory;
+	private final ConfigurableBeanFactory beanFactory;
 
 	private final LocalTasks localTasks;
 
-	SchedulingSetup(BeanFactory beanFactory, LocalTasks localTasks) {
+	private final Supplier<Boolean> switchedOff = SingletonSupplier
+		.of(() -> !isSchedulingEnabled() && property("atomix.jobs.auto-startup").isEmpty());
+
+	private final Supplier<Launch> launch;
+
+	SchedulingSetup(ConfigurableBeanFactory beanFactory, LocalTasks localTasks) {
 		this.beanFactory = beanFactory;
 		this.localTasks = localTasks;
+		this.launch = SingletonSupplier.of(() -> Launch.of(beanFactory));
 	}
 
-	boolean isSchedulingEnabled() {
-		return this.localTasks.registrar() != null;
+	/**
+	 * Returns whether scheduling is off, and no property says what that means for jobs.
+	 */
+	boolean isSwitchedOff() {
+		return this.switchedOff.get();
+	}
+
+	boolean isHeldBack() {
+		return property("atomix.work.start").equalsIgnoreCase("never");
+	}
+
+	boolean isTest() {
+		return this.launch.get() == Launch.TEST;
+	}
+
+	// Spring only shows its registrar once the context has been refreshed.
+	private boolean isSchedulingEnabled() {
+		return this.localTasks.registrar() != null || (this.beanFactory instanceof ListableBeanFactory beans
+				&& beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false).length > 0);
+	}
+
+	private String property(String name) {
+		Environment environment = this.beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
+				Environment.class);
+		return Binder.get(environment).bind(name, String.class).orElse("").strip();
 	}
 
 	/**

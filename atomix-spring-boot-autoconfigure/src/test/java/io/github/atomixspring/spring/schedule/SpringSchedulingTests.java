@@ -34,6 +34,8 @@ import java.util.concurrent.ScheduledFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.spring.node.Launch;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -77,6 +79,8 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.NoOpTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -114,7 +118,8 @@ class SpringSchedulingTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void runHasTheObservationDecoratorAndErrorHandlerOfSpringBoot(boolean schedulingEnabled) {
-		assertSurroundings(((schedulingEnabled) ? this.runner : this.withoutScheduling)
+		assertSurroundings(((schedulingEnabled) ? this.runner
+				: this.withoutScheduling.withPropertyValues("atomix.jobs.auto-startup=true"))
 			.withBean(TaskDecorator.class, () -> SYSTEM_USER)
 			.withBean(ThreadPoolTaskSchedulerCustomizer.class,
 					() -> (scheduler) -> scheduler.setErrorHandler(this.calls::handle)),
@@ -278,11 +283,69 @@ class SpringSchedulingTests {
 	}
 
 	@Test
-	void jobThatRunsWithoutEnableSchedulingWarns(CapturedOutput output) {
-		this.runner.withUserConfiguration(Daily.class).run(this::awaitRun);
-		assertThat(output).doesNotContain("atomix.jobs.auto-startup");
-		this.withoutScheduling.withUserConfiguration(Daily.class)
-			.run((context) -> assertThat(output).containsOnlyOnce("atomix.jobs.auto-startup=false"));
+	void jobWithoutSchedulingFailsTheStart() {
+		deployed().withUserConfiguration(Daily.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Daily.run", "@EnableScheduling")
+				.isInstanceOfSatisfying(InvalidAnnotationException.class, (ex) -> assertThat(ex.getAction())
+					.contains("auto-startup=true", "auto-startup=false", "atomix.work.start=never")));
+		assertThat(this.calls.list).isEmpty();
+	}
+
+	@Test
+	void lazyJobWithoutSchedulingFailsItsBean() {
+		deployed().withBean(Daily.class, Daily::new, (definition) -> definition.setLazyInit(true))
+			.run((context) -> assertThatException().isThrownBy(() -> context.getBean(Daily.class))
+				.withMessageContaining("@EnableScheduling"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void autoStartupSaysWhetherJobsRunWithoutScheduling(boolean autoStartup) {
+		deployed().withPropertyValues("atomix.jobs.auto-startup=" + autoStartup)
+			.withUserConfiguration(Daily.class)
+			.run((context) -> {
+				assertThat(context.getBean(ClusterJobs.class).isRunning()).isEqualTo(autoStartup);
+				context.getBean(ClusterJobs.class).start();
+				awaitRun(context);
+			});
+	}
+
+	@Test
+	void heldBackJobWithoutSchedulingFailsOnlyWhenItIsStarted() {
+		deployed().withPropertyValues("atomix.work.start=never").withUserConfiguration(Daily.class).run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(jobs::start);
+			assertThat(jobs.isRunning()).isFalse();
+		});
+	}
+
+	@Test
+	void jobNeedsNoPropertyWithSchedulingOrWithItsOwnSchedule() {
+		deployed().withUserConfiguration(Scheduling.class, Daily.class).run(this::awaitRun);
+		deployed().withPropertyValues("job=own-" + this.name).withUserConfiguration(Stuck.class).run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			await().ignoreException(NoSuchJobException.class).until(() -> jobs.job("own-" + this.name).last() != null);
+		});
+	}
+
+	@Test
+	void testWithoutSchedulingRunsAJobOnlyOnRequestAndLeavesItsTickToOthers() {
+		this.withoutScheduling.withUserConfiguration(Daily.class).run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			Instant due = jobs.job(this.name).next();
+			jobs.runFor(this.name, Instant.EPOCH);
+			assertThat(awaitRun(context).planned()).isEqualTo(Instant.EPOCH);
+			assertThat(jobs.job(this.name).next()).isEqualTo(due);
+			assertThat(this.calls.list).hasSize(1);
+			this.runner.withUserConfiguration(Daily.class)
+				.run((other) -> await().until(() -> this.calls.list.size() == 2));
+		});
+	}
+
+	private ApplicationContextRunner deployed() {
+		return this.withoutScheduling.withInitializer(
+				(context) -> context.getBeanFactory().registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED));
 	}
 
 	@ParameterizedTest
