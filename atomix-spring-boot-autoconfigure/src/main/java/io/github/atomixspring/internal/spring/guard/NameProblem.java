@@ -27,6 +27,11 @@ enum NameProblem {
 	NO_TEXT("uses a value of the type '%s', which has no stable text, so equal objects could get different names",
 			"Use one of its properties, as in #{#order.id}, or in #{#orders.![id]} for a collection"),
 
+	CHANGING_TEXT(
+			"uses a value of the type '%s', which is an entity or has a text that can change, "
+					+ "so the same object could get different names",
+			"Use its ID, as in #{#order.id}, or in #{#orders.![id]} for a collection"),
+
 	JOINED_COLLECTION("joins a collection of the type '%s' into one text, which is the name of none of its elements",
 			"To lock each element, give the collection an expression of its own, as in \"seat-#{#ids}\". "
 					+ "For a limit, use a single value"),

@@ -77,6 +77,7 @@ final class NameTypes {
 		if (lacksText(type)) {
 			throw new UnusableValueException(NameProblem.NO_TEXT, type);
 		}
+		NameValues.requireUnchanging(type);
 		checkOperands(node);
 	}
 
@@ -92,6 +93,7 @@ final class NameTypes {
 			if (lacksText(type) && !NameValues.hasOwnText(type)) {
 				throw new UnusableValueException(NameProblem.NO_TEXT, type);
 			}
+			NameValues.requireUnchanging(type);
 			checkOperands(operand);
 		}
 	}

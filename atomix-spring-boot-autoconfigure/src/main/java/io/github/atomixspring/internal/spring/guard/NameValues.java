@@ -78,6 +78,7 @@ final class NameValues implements TypeConverter {
 		if (isCollection(operand.getClass())) {
 			throw new UnusableValueException(NameProblem.JOINED_COLLECTION, operand.getClass());
 		}
+		requireUnchanging(operand.getClass());
 		return (hasOwnText(operand.getClass()) && !hasText(operand.getClass()))
 				? withoutIdentity(operand.toString(), operand) : print(operand);
 	}
@@ -93,9 +94,16 @@ final class NameValues implements TypeConverter {
 		if (!hasText(value.getClass())) {
 			throw new UnusableValueException(NameProblem.NO_TEXT, value.getClass());
 		}
+		requireUnchanging(value.getClass());
 		Object normal = (value instanceof Number number) ? normalize(number) : normalizeTime(value);
 		return withoutIdentity(String.valueOf((hasConverter(normal.getClass()))
 				? DefaultConversionService.getSharedInstance().convert(normal, String.class) : normal), value);
+	}
+
+	static void requireUnchanging(Class<?> type) {
+		if (ChangingTexts.includes(type)) {
+			throw new UnusableValueException(NameProblem.CHANGING_TEXT, type);
+		}
 	}
 
 	private static Object normalize(Number number) {
