@@ -30,6 +30,11 @@
  * <li>The startup also fails for other methods that the proxy cannot reach: a
  * package-private method that is inherited from another package, a method that a proxy of
  * interfaces does not have, and a callback such as {@code @PostConstruct}.
+ * <li>A call on {@code this} does not pass the proxy, so the startup fails if a bean
+ * calls its own guarded method that way. It is accepted if the caller has a guard of the
+ * same kind whose name may be the same, or uses one by hand. Only the caller's guard then
+ * applies: the call takes no lock for other arguments, and no further permit. The check
+ * reads class files, and does not follow {@code this} into other classes or fields.
  * <li>A guard ends when the method has returned, or when its future or reactive type has
  * ended. The startup fails if the result would do its work after that, as a
  * {@code Callable}, {@code DeferredResult}, {@code SseEmitter},

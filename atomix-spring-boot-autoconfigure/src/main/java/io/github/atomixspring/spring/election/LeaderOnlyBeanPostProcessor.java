@@ -74,6 +74,8 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 
 	private final Supplier<LeaderElections> elections;
 
+	private final Supplier<String> defaultElection;
+
 	private final ElectionNames names;
 
 	/**
@@ -85,12 +87,19 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 	public LeaderOnlyBeanPostProcessor(Supplier<LeaderElections> elections, Supplier<String> defaultElection) {
 		super(new GuardedMethods<>(LeaderOnly.class, LeaderOnly::otherwise, Leadership.class), ORDER);
 		this.elections = elections;
+		this.defaultElection = defaultElection;
 		this.names = new ElectionNames(defaultElection);
 	}
 
 	@Override
 	public void setEmbeddedValueResolver(StringValueResolver resolver) {
 		this.names.setResolver(resolver);
+	}
+
+	@Override
+	protected String nameOf(LeaderOnly annotation) {
+		String name = super.nameOf(annotation);
+		return (name.isBlank()) ? this.defaultElection.get() : name;
 	}
 
 	@Override

@@ -52,6 +52,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodClassKey;
+import org.springframework.core.NativeDetector;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -81,6 +82,9 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	private final EarlyProxyRestorer restorer = new EarlyProxyRestorer();
 
 	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+
+	/** The classes of proxies and their targets whose calls have been checked. */
+	private final Set<List<Class<?>>> checked = ConcurrentHashMap.newKeySet();
 
 	private final GuardAdvisor guard = new GuardAdvisor(new GuardPointcut(), this::intercept,
 			(method, type) -> find(method, type).chain);
@@ -165,7 +169,26 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		Object proxy = advise(bean, beanName);
 		ProxyReach.checkInterfaces(proxy, type,
 				this.methods.findAll(type).stream().map((guards) -> guards.get(0)).toList());
+		List<Class<?>> classes = List.of(proxy.getClass(), type);
+		if (!this.checked.contains(classes) && !NativeDetector.inNativeImage()) {
+			new SelfCalls<>(type, this.methods, this::nameOf).check(AopUtils.isCglibProxy(proxy));
+			this.checked.add(classes);
+		}
 		return proxy;
+	}
+
+	/**
+	 * Returns the name of the lock, election or limit, with its expressions.
+	 */
+	protected String nameOf(A annotation) {
+		String written = GuardedMethods.nameOf(annotation);
+		try {
+			return Objects.requireNonNullElse(beanFactory().resolveEmbeddedValue(written), written);
+		}
+		catch (IllegalArgumentException ex) {
+			// Preparing the method reports the placeholder.
+			return written;
+		}
 	}
 
 	private Object advise(Object bean, String beanName) {

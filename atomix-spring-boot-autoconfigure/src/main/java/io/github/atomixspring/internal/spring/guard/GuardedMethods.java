@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Otherwise;
 
+import org.springframework.core.BridgeMethodResolver;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodParameter;
@@ -109,6 +110,11 @@ public final class GuardedMethods<A extends Annotation> {
 		return annotations.stream().map((annotation) -> guard(method, annotation)).toList();
 	}
 
+	static String nameOf(Annotation annotation) {
+		MergedAnnotation<?> merged = MergedAnnotation.from(annotation);
+		return IDENTITY.stream().flatMap((name) -> merged.getValue(name, String.class).stream()).findFirst().orElse("");
+	}
+
 	private List<A> annotations(AnnotatedElement element) {
 		Map<Object, MergedAnnotation<A>> distinct = new LinkedHashMap<>();
 		for (MergedAnnotation<A> merged : PresentAnnotations.nearest(element, this.annotationType)) {
@@ -169,7 +175,9 @@ public final class GuardedMethods<A extends Annotation> {
 	}
 
 	private Set<List<GuardedMethod<A>>> select(Class<?> type) {
-		MethodIntrospector.MetadataLookup<List<GuardedMethod<A>>> lookup = (method) -> {
+		MethodIntrospector.MetadataLookup<List<GuardedMethod<A>>> lookup = (found) -> {
+			// A public class has bridges to the methods of a package-private superclass.
+			Method method = BridgeMethodResolver.findBridgedMethod(found);
 			List<GuardedMethod<A>> guards = find(method, type);
 			for (GuardedMethod<A> guard : guards) {
 				ProxyReach.checkMethod(guard, type, !find(method, method.getDeclaringClass()).isEmpty());

@@ -97,7 +97,7 @@ final class ProxyReach {
 		return Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers());
 	}
 
-	private static boolean isLifecycleCallback(Method method, Class<?> type) {
+	static boolean isLifecycleCallback(Method method, Class<?> type) {
 		return LIFECYCLE_ANNOTATIONS.stream().anyMatch(MergedAnnotations.from(method)::isPresent)
 				|| Stream.of(InitializingBean.class, DisposableBean.class)
 					.anyMatch((callback) -> callback.isAssignableFrom(type) && ClassUtils.hasMethod(callback, method));

@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.RateLimited;
+import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import jakarta.annotation.PostConstruct;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -46,10 +47,12 @@ import reactor.core.publisher.Mono;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
@@ -182,11 +185,82 @@ class RefusedGuardsTests {
 		this.runner.withBean(Beside.class).run((context) -> assertThat(context).hasNotFailed());
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { SelfCallsTests.Wrong.Loop.class, SelfCallsTests.Wrong.Limited.class,
+			SelfCallsTests.Wrong.Job.class, SelfCallsTests.Wrong.Initializer.class, OtherElection.class })
+	void callWithinTheBeanIsRefused(Class<?> bean) {
+		assertRefused(this.runner, bean, ".deposit", ".caller", "another bean");
+	}
+
+	@Test
+	void callWithinTheBeanUnderAnotherSpellingOfTheNameIsAccepted() {
+		this.runner.withPropertyValues("spring.application.name=bank", "election=bank")
+			.withBean(OtherElection.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void callThroughTheInjectedBeanAsksForItsLock() {
+		this.runner.withBean(SelfInjected.class)
+			.run((context) -> assertThatExceptionOfType(LockNotAcquiredException.class)
+				.isThrownBy(context.getBean(SelfInjected.class)::caller));
+	}
+
+	@Test
+	void methodOfAPackagePrivateSuperclassAsksForItsLock() {
+		this.runner.withBean(Visible.class)
+			.run((context) -> assertThatExceptionOfType(LockNotAcquiredException.class)
+				.isThrownBy(context.getBean(Visible.class)::run));
+	}
+
 	private static void assertRefused(ApplicationContextRunner runner, Class<?> bean, String... words) {
 		runner.withBean(bean)
 			.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
 				.isInstanceOfSatisfying(InvalidAnnotationException.class,
 						(ex) -> assertThat(ex.getMessage() + ". " + ex.getAction()).contains(words)));
+	}
+
+	static class Hidden implements Runnable {
+
+		@Override
+		@Locked(lock = "hidden", maxWait = "0")
+		public void run() {
+		}
+
+	}
+
+	// The compiler gives this class a bridge to the method that it makes visible.
+	public static class Visible extends Hidden {
+
+	}
+
+	static class OtherElection {
+
+		@LeaderOnly
+		void caller() {
+			deposit();
+		}
+
+		@LeaderOnly("${election:other}")
+		void deposit() {
+		}
+
+	}
+
+	static class SelfInjected {
+
+		@Lazy
+		@Autowired
+		SelfInjected self;
+
+		void caller() {
+			this.self.deposit();
+		}
+
+		@Locked(lock = "self-injected", maxWait = "0")
+		void deposit() {
+		}
+
 	}
 
 	@Locked("results")
