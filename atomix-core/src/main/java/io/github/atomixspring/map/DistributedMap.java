@@ -41,8 +41,10 @@ import org.jspecify.annotations.Nullable;
  * map.
  * <p>
  * A write without a time to live uses the {@linkplain MapOptions#timeToLive() default of
- * the map}, regardless of the time to live that the entry had before. If the map has no
- * default, the entry never expires.
+ * the map}. If the map has none, {@code put} and {@code putAll} make an entry permanent,
+ * while updates keep its deadline: {@code compute}, {@code merge}, {@code replace}, their
+ * variants and {@code Entry.setValue}. Below feature level 10, updates also make it
+ * permanent.
  * <p>
  * {@code putAll} is one atomic command up to about 512 KiB. Larger ones are split into
  * parts, each of which is atomic. The size of each entry and the room in the heap are
@@ -51,8 +53,7 @@ import org.jspecify.annotations.Nullable;
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
  * <p>
  * {@code compute} and {@code merge} ignore the read consistency of the options, and
- * always read the latest value. The entries that they write get the default time to live
- * of the map.
+ * always read the latest value.
  *
  * <h2>Large maps</h2>
  * <ul>

@@ -250,8 +250,15 @@ final class MapViews<K, V> {
 		@Override
 		public V setValue(V value) {
 			Objects.requireNonNull(value, "'value' must not be null");
-			MapViews.this.map.await(MapViews.this.calls.writeEntry(this.storedKey, value, Condition.always()));
+			// The condition keeps the deadline. An entry that is gone is put back.
+			if (!write(value, Condition.present())) {
+				write(value, Condition.always());
+			}
 			return super.setValue(value);
+		}
+
+		private boolean write(V value, Condition condition) {
+			return MapViews.this.map.await(MapViews.this.calls.writeEntry(this.storedKey, value, condition)).updated();
 		}
 
 	}

@@ -40,7 +40,9 @@ public final class MapMessages {
 	 *
 	 * @param target the map
 	 * @param value the new value, or null to remove the entry
-	 * @param timeToLive the time to live; zero for the default of the map
+	 * @param timeToLive the time to live; zero for the default of the map. If that has
+	 * none, a write with a condition keeps the entry's deadline, from
+	 * {@link FeatureLevel#KEPT_DEADLINES} on
 	 * @param condition when to write
 	 * @param wantOld whether the old value is part of the answer; it always is when the
 	 * condition failed

@@ -129,6 +129,16 @@ final class Cells {
 
 	Result update(Bytes key, byte @Nullable [] value, long timeToLive, Condition condition, boolean wantOld,
 			Context context) {
+		return update(key, value, timeToLive, false, condition, wantOld, context);
+	}
+
+	/**
+	 * Writes or removes a cell if a condition holds.
+	 * @param keepDeadline whether a present cell keeps its deadline if the write has no
+	 * time to live
+	 */
+	Result update(Bytes key, byte @Nullable [] value, long timeToLive, boolean keepDeadline, Condition condition,
+			boolean wantOld, Context context) {
 		Result.Failure refusal = refusal(timeToLive);
 		if (refusal != null) {
 			return refusal;
@@ -143,7 +153,9 @@ final class Cells {
 		if (!holds) {
 			return new Result.Updated(false, oldValue, oldVersion, oldVersion);
 		}
-		long version = (value != null) ? put(key, value, timeToLive, context) : 0;
+		long deadline = (keepDeadline && timeToLive == 0 && old != null) ? old.deadline
+				: Service.deadline(timeToLive, context);
+		long version = (value != null) ? putUntil(key, value, deadline, context) : 0;
 		if (value == null) {
 			remove(key, EntryChanged.REMOVED, context);
 		}

@@ -20,6 +20,7 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a map of numbers: a map whose values have eight bytes.
- * Additions keep the time to live of a key; a set without one ends it.
+ * Additions and conditional writes keep the deadline of a key, and a put starts anew.
  */
 final class CounterMapService extends MapService {
 
@@ -47,9 +48,11 @@ final class CounterMapService extends MapService {
 		}
 		if (command instanceof CounterMapMessages.CompareAndSet compareAndSet) {
 			Bytes key = resolve(KeyForms.at(forms, 0, compareAndSet.key()));
-			long old = number(cells().map().get(key));
+			Cell cell = cells().map().get(key);
+			long old = number(cell);
+			long deadline = (cell != null && context.level() >= FeatureLevel.KEPT_DEADLINES) ? cell.deadline() : 0;
 			return (old != compareAndSet.expected()) ? new LongMessages.Updated(false, old, old)
-					: put(key, old, compareAndSet.value(), 0, context);
+					: put(key, old, compareAndSet.value(), deadline, context);
 		}
 		if ((command instanceof MapMessages.Update update && !isNumber(update.value()))
 				|| (command instanceof MapMessages.PutAll putAll
