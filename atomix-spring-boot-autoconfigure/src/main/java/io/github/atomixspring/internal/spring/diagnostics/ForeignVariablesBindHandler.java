@@ -51,7 +51,7 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	 * @param parent handles everything else
 	 */
 	public ForeignVariablesBindHandler(BindHandler parent) {
-		super(BuildBindHandler.around(parent));
+		super(BuildBindHandler.around(new WholeNumbersBindHandler(parent)));
 	}
 
 	@Override
