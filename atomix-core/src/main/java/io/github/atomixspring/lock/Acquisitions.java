@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -143,13 +144,38 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 				new LockMessages.AcquireNext(this.id, number, lease, other.id, previous.number()), lease));
 	}
 
+	/**
+	 * Begins an acquisition that is one part of a request for several locks.
+	 */
+	Wait<Grant> beginJointly(JointRequest joint, int index, long lease) {
+		LongFunction<CompletableFuture<Result>> request = (number) -> ask(number,
+				() -> joint
+					.ask(index, new LockMessages.Part(this.id, number),
+							() -> this.session.submit(new LockMessages.Acquire(this.id, number, false, lease)))
+					.whenComplete((result, ex) -> this.mailbox.execute(() -> returnIfAbandoned(number, result))),
+				lease);
+		return (index == 0) ? this.waits.begin(request) : this.waits.beginTentatively(request);
+	}
+
+	// The withdrawal of one part may have left before the joint request did.
+	private void returnIfAbandoned(long number, @Nullable Result result) {
+		if ((result == null || answer(result).grant().isPresent()) && !this.waits.isWanted(number)
+				&& !this.held.containsKey(number)) {
+			this.waits.collect(number);
+		}
+	}
+
 	private CompletableFuture<Result> ask(long number, Command command, long millis) {
+		return ask(number, () -> this.session.submit(command), millis);
+	}
+
+	private CompletableFuture<Result> ask(long number, Supplier<CompletableFuture<Result>> request, long millis) {
 		if (millis == 0) {
-			return this.session.submit(command);
+			return request.get();
 		}
 		long sent = this.clock.getAsLong();
 		this.leases.computeIfAbsent(number, (key) -> new Lease(millis, sent));
-		return this.session.submit(command).thenApply((result) -> {
+		return request.get().thenApply((result) -> {
 			if (answer(result).waits()) {
 				this.mailbox.execute(() -> queued(number, sent));
 			}

@@ -29,9 +29,9 @@ import io.github.atomixspring.primitive.Registration;
  * to such a key creates its counter, which then exists until it is removed, even if its
  * value is zero. Counters overflow like {@code long}.
  * <p>
- * A key may have a time to live. Additions and updates keep it, so to count per period, call
- * {@code putIfAbsent(key, 0, period)} before adding. A {@code put} without a time to live
- * makes the key permanent, as does an update below feature level 10.
+ * A key may have a time to live. Additions and updates keep it, so to count per period,
+ * call {@code putIfAbsent(key, 0, period)} before adding. A {@code put} without a time to
+ * live makes the key permanent, as does an update below feature level 10.
  * <p>
  * Single operations are linearizable. Keys are never null and are compared by their
  * encoded bytes.

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for {@link LockChain}.
@@ -53,8 +55,13 @@ class LockChainTests {
 	}
 
 	private static List<DistributedLock> acquire(List<DistributedLock> wanted) throws InterruptedException {
+		return acquire(wanted, Duration.ofSeconds(5));
+	}
+
+	private static List<DistributedLock> acquire(List<DistributedLock> wanted, Duration timeout)
+			throws InterruptedException {
 		List<DistributedLock> acquired = new ArrayList<>();
-		new LockChain(wanted, Duration.ZERO, Duration.ofMinutes(1)).tryLock(acquired::add);
+		new LockChain(wanted, timeout, Duration.ofMinutes(1)).tryLock(acquired::add);
 		return acquired;
 	}
 
@@ -108,6 +115,42 @@ class LockChainTests {
 				throw new IllegalStateException("lost");
 			}));
 		assertThat(this.others.subList(1, 3)).noneMatch(DistributedLock::isLocked);
+	}
+
+	@Test
+	void chainThatDoesNotWaitGetsAThousandLocksWithOneCommand() throws Exception {
+		List<DistributedLock> many = IntStream.range(0, 1_000)
+			.mapToObj((i) -> Locks.create(this.session, "l" + i, () -> {
+			}))
+			.toList();
+		assertThat(acquire(many, Duration.ZERO)).isEqualTo(many).allMatch(DistributedLock::isHeldByCurrentThread);
+		assertThat(this.session.submitted()).hasSize(1);
+		this.cluster.advance(Duration.ofMinutes(2));
+		assertThat(many).noneMatch(DistributedLock::isLocked);
+	}
+
+	@Test
+	void chainThatDoesNotWaitIsGrantedNothingIfOneLockIsTaken() throws Exception {
+		long before = this.others.get(2).async().lock().join().fencingToken();
+		assertThat(acquire(this.locks, Duration.ZERO)).isEmpty();
+		LockChain chain = new LockChain(this.locks, Duration.ZERO, null);
+		assertThat(chain.tryLockAsync()).allMatch((answer) -> answer.join().isEmpty());
+		assertThat(chain.taken()).isEqualTo("c");
+		assertThat(this.others.get(0).async().lock().join().fencingToken()).isEqualTo(before + 1);
+	}
+
+	@Test
+	void jointLocksAreGivenBackAfterALostAnswer() {
+		this.session.loseAnswer(LockMessages.AcquireAll.class);
+		assertThatRuntimeException().isThrownBy(() -> acquire(this.locks, Duration.ZERO));
+		assertThat(this.others).noneMatch(DistributedLock::isLocked);
+	}
+
+	@Test
+	void clusterWithoutJointLocksGrantsThoseBeforeTheTakenOne() throws Exception {
+		List<DistributedLock> earlier = locksOf(new FakeCluster(FeatureLevel.JOINT_LOCKS - 1).connect("n1"));
+		earlier.get(2).async().lock().join();
+		assertThat(acquire(earlier, Duration.ZERO)).isEqualTo(earlier.subList(0, 2));
 	}
 
 	@Test

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +69,74 @@ public final class LockMessages {
 		public int level() {
 			return FeatureLevel.LOCK_CHAINS;
 		}
+	}
+
+	/**
+	 * Acquires all of several locks, or none if one is taken. Answers {@link Tokens}, and
+	 * is never queued.
+	 *
+	 * @param target the first lock, by which the command is routed
+	 * @param parts the locks, including the first
+	 * @param lease the longest time each is held, from the grant; zero for no limit
+	 */
+	@Kind(350)
+	public record AcquireAll(PrimitiveId target, List<Part> parts, long lease) implements Command {
+
+		/**
+		 * The greatest number of locks.
+		 */
+		public static final int MAX_PARTS = 1_000;
+
+		public AcquireAll {
+			RequiredFields.check(target);
+			parts = List.copyOf(parts);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.JOINT_LOCKS;
+		}
+
+		@Override
+		public Stream<PrimitiveId> primitives() {
+			return this.parts.stream().map(Part::lock);
+		}
+
+		/**
+		 * Returns a command for each lock, which together have the effect of a grant.
+		 */
+		public List<Acquire> singly() {
+			return this.parts.stream()
+				.map((part) -> new Acquire(part.lock(), part.acquisition(), false, this.lease))
+				.toList();
+		}
+
+	}
+
+	/**
+	 * One lock of {@link AcquireAll}.
+	 *
+	 * @param acquisition the number of the acquisition, unique in the session
+	 */
+	public record Part(PrimitiveId lock, long acquisition) {
+		public Part {
+			RequiredFields.check(lock);
+		}
+
+	}
+
+	/**
+	 * The outcome of {@link AcquireAll}.
+	 *
+	 * @param tokens the fencing tokens in the order of the locks, or none
+	 * @param taken the first lock that was not free, or null if all were granted
+	 */
+	@Kind(351)
+	public record Tokens(List<Long> tokens, @Nullable PrimitiveId taken) implements Result {
+		public Tokens {
+			tokens = List.copyOf(tokens);
+		}
+
 	}
 
 	/**

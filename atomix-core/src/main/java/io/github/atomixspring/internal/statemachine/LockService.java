@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -33,6 +34,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
+import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +88,36 @@ final class LockService extends Service {
 				&& lock.isHeldBy(new Request(session, next.previousAcquisition()));
 		return (follows || isHeldBy(request)) ? acquire(request, false, next.lease(), context)
 				: new LockMessages.Reply(LockMessages.Reply.REFUSED, 0);
+	}
+
+	/**
+	 * Grants all locks of a command, or none.
+	 * @param services finds the service of a lock, which is empty if the lock is free
+	 * @param perform applies the command for one lock
+	 */
+	static Result acquireAll(LockMessages.AcquireAll all, long session, Function<PrimitiveId, Service> services,
+			Function<Command, Result> perform) {
+		List<LockMessages.Acquire> parts = all.singly();
+		long locks = parts.stream()
+			.map(Command::target)
+			.filter((id) -> id.type() == PrimitiveType.LOCK.code())
+			.distinct()
+			.count();
+		if (all.lease() < 0 || locks != parts.size() || locks > LockMessages.AcquireAll.MAX_PARTS) {
+			return ErrorCode.ILLEGAL.failure("A joint acquisition needs a lease that is not negative, and at most "
+					+ LockMessages.AcquireAll.MAX_PARTS + " different locks");
+		}
+		for (LockMessages.Acquire part : parts) {
+			if (services.apply(part.target()) instanceof LockService lock && !lock.isEmpty()
+					&& !lock.isHeldBy(new Request(session, part.acquisition()))) {
+				// This grants nothing, but records that the caller has seen the holder.
+				perform.apply(part);
+				return new LockMessages.Tokens(List.of(), part.target());
+			}
+		}
+		List<Long> tokens = new ArrayList<>();
+		parts.forEach((part) -> tokens.add(((LockMessages.Reply) perform.apply(part)).token()));
+		return new LockMessages.Tokens(tokens, null);
 	}
 
 	private boolean isHeldBy(Request request) {

@@ -179,6 +179,9 @@ final class PrimitiveTable {
 
 	private Result perform(Command command, @Nullable KeyForms forms, SessionRecord session) {
 		PrimitiveId target = command.target();
+		if (command instanceof LockMessages.AcquireAll all) {
+			return LockService.acquireAll(all, session.id(), this::find, (part) -> perform(part, session));
+		}
 		if (command instanceof MapMessages.MarkAsCache) {
 			return markAsCache(target, session);
 		}

@@ -22,10 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -49,6 +53,52 @@ class LockServiceTests {
 	private static final long LONG_TIMEOUT = 24 * 60 * 60 * 1000L;
 
 	private final StateLog log = new StateLog();
+
+	@Test
+	void jointLocksSurviveASnapshotAndEndWithTheirSession() {
+		raiseToJointLocks();
+		long first = this.log.open("n1", LONG_TIMEOUT);
+		long second = this.log.open("n2", LONG_TIMEOUT);
+		LockMessages.Tokens granted = (LockMessages.Tokens) this.log.submit(first, all(0, lock(1), lock(2)));
+		assertThat(granted.tokens()).hasSize(2).doesNotHaveDuplicates();
+		this.log.restart();
+		this.log.append();
+		assertThat(this.log.submit(first, all(0, lock(1), lock(2)))).isEqualTo(granted);
+		assertThat(this.log.submit(second, all(0, LOCK, lock(2))))
+			.isEqualTo(new LockMessages.Tokens(List.of(), lock(2)));
+		assertThat(((LockMessages.State) this.log.state().read(new LockMessages.Info(LOCK))).held()).isFalse();
+		this.log.close(first);
+		assertThat(((LockMessages.Tokens) this.log.submit(second, all(0, LOCK, lock(2)))).tokens()).hasSize(2);
+	}
+
+	@Test
+	void malformedJointAcquisitionIsRefused() {
+		raiseToJointLocks();
+		long session = this.log.open("n1", LONG_TIMEOUT);
+		assertThat(List.of(all(-1, LOCK), all(0, LOCK, LOCK), all(0, LOCK, PrimitiveId.of(PrimitiveType.MAP, "m")),
+				all(0, locks(1_001))))
+			.allMatch((command) -> this.log.submit(session, command) instanceof Result.Failure);
+		assertThat(this.log.submit(session, all(0, locks(1_000)))).isInstanceOf(LockMessages.Tokens.class);
+	}
+
+	private void raiseToJointLocks() {
+		while (this.log.state().level() < FeatureLevel.JOINT_LOCKS) {
+			this.log.append(new LogEntry.Raise(this.log.state().level() + 1));
+		}
+	}
+
+	private static PrimitiveId lock(int number) {
+		return PrimitiveId.of(PrimitiveType.LOCK, "seat-" + number);
+	}
+
+	private static PrimitiveId[] locks(int count) {
+		return IntStream.range(0, count).mapToObj(LockServiceTests::lock).toArray(PrimitiveId[]::new);
+	}
+
+	private static Command all(long lease, PrimitiveId... locks) {
+		return new LockMessages.AcquireAll(locks[0],
+				Stream.of(locks).map((lock) -> new LockMessages.Part(lock, 1)).toList(), lease);
+	}
 
 	@Test
 	void behavesLikeTheModel() {

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -97,6 +98,8 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 
 		private final long start;
 
+		private @Nullable LockChain chain;
+
 		private volatile boolean ended;
 
 		Handles(LockGuard guard) {
@@ -140,8 +143,11 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 					: this.guard.method.withWaitSince(this.start);
 			Acquisition one = this.guard.acquisition;
 			try {
-				return (one != null) ? List.of(one.begin(method, method.atomix().get().lock(names.get(0))))
-						: method.acquireChain(method.locks(names));
+				if (one != null) {
+					return List.of(one.begin(method, method.atomix().get().lock(names.get(0))));
+				}
+				this.chain = method.chain(method.locks(names));
+				return method.acquireChain(this.chain);
 			}
 			catch (RuntimeException ex) {
 				return List.of(CompletableFuture.failedFuture(ex));
@@ -162,8 +168,9 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 			try {
 				Optional<LockHandle> handle = wait.answer.join();
 				if (handle.isEmpty()) {
-					this.decision.complete(new Rejection(method.guarded(), () -> method.notAcquired(wait.name),
-							method.name().isConstant() ? null : wait.name));
+					String taken = (this.chain != null) ? this.chain.taken() : wait.name;
+					this.decision.complete(new Rejection(method.guarded(), () -> method.notAcquired(taken),
+							method.name().isConstant() ? null : taken));
 					return false;
 				}
 				this.held.add(HeldLock.of(wait.name, handle.get()));

@@ -152,11 +152,14 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	/**
 	 * Acquires the first lock for the calling thread, and the next ones that are free.
 	 * @param acquired is told of each
+	 * @return the name of the lock that was not free, if none was acquired
 	 */
-	void tryLock(List<DistributedLock> locks, Duration wait, Consumer<DistributedLock> acquired)
+	String tryLock(List<DistributedLock> locks, Duration wait, Consumer<DistributedLock> acquired)
 			throws InterruptedException {
 		try (Registration strict = strictUnlessSkipping()) {
-			new LockChain(locks, wait, this.lease).tryLock(acquired);
+			LockChain chain = new LockChain(locks, wait, this.lease);
+			chain.tryLock(acquired);
+			return chain.taken();
 		}
 	}
 
@@ -165,18 +168,22 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
-		return acquireChain(List.of(lock)).get(0);
+		return acquireChain(chain(List.of(lock))).get(0);
 	}
 
 	/**
 	 * Asks for the first lock, and for the next ones that are free.
 	 * @return as for {@link LockChain#tryLockAsync()}
 	 */
-	List<CompletableFuture<Optional<LockHandle>>> acquireChain(List<DistributedLock> locks) {
+	List<CompletableFuture<Optional<LockHandle>>> acquireChain(LockChain chain) {
 		this.entities.beforeWait();
 		try (Registration strict = strictUnlessSkipping()) {
-			return new LockChain(locks, this.maxWait, this.lease).tryLockAsync();
+			return chain.tryLockAsync();
 		}
+	}
+
+	LockChain chain(List<DistributedLock> locks) {
+		return new LockChain(locks, this.maxWait, this.lease);
 	}
 
 	List<DistributedLock> locks(List<String> names) {

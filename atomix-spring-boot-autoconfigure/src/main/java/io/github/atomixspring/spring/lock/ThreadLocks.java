@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.lock;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -91,15 +92,24 @@ final class ThreadLocks {
 	private @Nullable Object acquireAndProceed(MethodInvocation invocation, List<String> names) throws Throwable {
 		boolean first = HeldLock.current().isEmpty() && (this.transaction == null || !this.transaction.hasLocks());
 		long start = this.method.nanoTime();
-		List<DistributedLock> wanted = this.method.locks(names);
+		List<DistributedLock> wanted = new ArrayList<>(this.method.locks(names));
+		// A call that does not wait cannot deadlock. So it first reenters what it can,
+		// and then asks for all other locks at once.
+		List<DistributedLock> own = (this.method.maxWait().isZero() && wanted.size() > 1)
+				? wanted.stream().filter(ThreadLocks::canReenter).toList() : List.of();
+		wanted.removeAll(own);
+		wanted.addAll(0, own);
 		while (this.locks.size() < wanted.size()) {
 			int next = this.locks.size();
-			acquire(wanted.subList(next, wanted.size()),
+			String taken = acquire(wanted.subList(next, wanted.size()),
 					((next == 0) ? this.method : this.method.withWaitSince(start)).maxWait());
 			if (this.locks.size() == next) {
-				return this.method.reject(invocation, names.get(next),
-						!this.waiters.isEmpty() && lastWaiter().gaveWay());
+				return this.method.reject(invocation, taken, !this.waiters.isEmpty() && lastWaiter().gaveWay());
 			}
+		}
+		if (!own.isEmpty()) {
+			this.held.sort(Comparator.comparingInt((lock) -> names.indexOf(lock.name())));
+			this.holds.sort(Comparator.comparingInt((hold) -> names.indexOf(hold.name())));
 		}
 		Grant grant = (this.waiters.isEmpty()) ? Grant.REENTERED : (first) ? Grant.FIRST : Grant.ADDITIONAL;
 		if (this.transaction != null) {
@@ -115,17 +125,13 @@ final class ThreadLocks {
 
 	/**
 	 * Acquires the first lock unless the time runs out, and the next ones that are free.
+	 * @return the name of the lock that was not free, if none was acquired
 	 */
-	private void acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
+	private String acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
 		DistributedLock first = wanted.get(0);
-		boolean reentry = (first instanceof ManagedLock managed) ? managed.canReenter() : first.isHeldByCurrentThread();
 		try (Registration bypass = ManualLocks.bypass()) {
-			if (reentry) {
-				this.method.tryLock(List.of(first), maxWait, this::keep);
-			}
-			else {
-				awaitLocks(wanted, maxWait);
-			}
+			return (canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, this::keep)
+					: awaitLocks(wanted, maxWait);
 		}
 		catch (InterruptedException ex) {
 			if (this.method.declaresInterruption()) {
@@ -135,16 +141,21 @@ final class ThreadLocks {
 		}
 	}
 
-	private void awaitLocks(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
+	private static boolean canReenter(DistributedLock lock) {
+		return (lock instanceof ManagedLock managed) ? managed.canReenter() : lock.isHeldByCurrentThread();
+	}
+
+	private String awaitLocks(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
 		Waiter first = join(wanted.get(0));
 		this.method.entities().beforeWait();
 		Duration wait = first.awaitTurn(maxWait);
-		if (wait != null) {
-			this.method.tryLock(wanted, wait, (lock) -> {
-				((lock != wanted.get(0)) ? join(lock) : first).hold();
-				keep(lock);
-			});
+		if (wait == null) {
+			return wanted.get(0).name();
 		}
+		return this.method.tryLock(wanted, wait, (lock) -> {
+			((lock != wanted.get(0)) ? join(lock) : first).hold();
+			keep(lock);
+		});
 	}
 
 	private Waiter join(DistributedLock lock) {

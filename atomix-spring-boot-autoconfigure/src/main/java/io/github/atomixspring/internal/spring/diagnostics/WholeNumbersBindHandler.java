@@ -56,8 +56,9 @@ final class WholeNumbersBindHandler extends AbstractBindHandler {
 		if ((result instanceof Integer || result instanceof Long) && PropertyNames.ROOT.isAncestorOf(name)
 				&& property != null && property.getValue() instanceof Double decimal
 				&& (decimal != ((Number) result).doubleValue() || hasThousandsDot(property.getOrigin()))) {
-			throw new IllegalArgumentException(name + " must be a whole number, but YAML reads its value as the decimal "
-					+ decimal + ". Write it without a dot, such as 10000 or 10_000");
+			throw new IllegalArgumentException(
+					name + " must be a whole number, but YAML reads its value as the decimal " + decimal
+							+ ". Write it without a dot, such as 10000 or 10_000");
 		}
 		return super.onSuccess(name, target, context, result);
 	}
