@@ -58,8 +58,11 @@ public final class AtomixExactlyOnceAutoConfiguration {
 						.withBindRestrictions(Bindable.BindRestriction.NO_DIRECT_PROPERTY),
 					BuildBindHandler.around(BindHandler.DEFAULT)),
 				beans);
-		return new ExactlyOnceMethods(beans, (dataSource) -> settings.open(dataSource, FenceDatabase::new),
-				settings.retention(), Schedulers.of(atomix));
+		return new ExactlyOnceMethods(beans, (dataSource) -> {
+			FenceDatabase database = settings.open(dataSource, FenceDatabase::new);
+			database.setRegistryRoute(settings::registryRoute);
+			return database;
+		}, settings.retention(), Schedulers.of(atomix));
 	}
 
 }

@@ -39,6 +39,8 @@ record Backend(int pid, long begun, long changed, boolean silent, List<Integer> 
 
 	static final int SILENCE_SECONDS = 3;
 
+	static final String MISSING_RIGHT = "42501";
+
 	private static final String BEGUN = "CAST(EXTRACT(EPOCH FROM XACT_START) * 1000000 AS BIGINT)";
 
 	private static final String CHANGED = "CAST(EXTRACT(EPOCH FROM STATE_CHANGE) * 1000000 AS BIGINT)";
@@ -73,9 +75,21 @@ record Backend(int pid, long begun, long changed, boolean silent, List<Integer> 
 	boolean terminate(Connection connection) throws SQLException {
 		String sql = "SELECT PG_TERMINATE_BACKEND(PID) FROM PG_STAT_ACTIVITY WHERE PID = ? AND " + BEGUN + " = ? AND "
 				+ CHANGED + " = ?";
+		return signal(connection, sql, this.pid, this.begun, this.changed);
+	}
+
+	/**
+	 * Cancels the statement of the session if that waits for a row.
+	 * @return whether it has been canceled
+	 */
+	boolean cancelWaitForRow(Connection connection) throws SQLException {
+		return signal(connection, "SELECT PG_CANCEL_BACKEND(PID) FROM PG_LOCKS WHERE PID = ? AND NOT GRANTED"
+				+ " AND LOCKTYPE IN ('transactionid', 'tuple')", this.pid);
+	}
+
+	private static boolean signal(Connection connection, String sql, Object... values) throws SQLException {
 		return new StatementRunner(connection, SqlDialect.POSTGRESQL)
-			.execute(sql, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, List.of(this.pid, this.begun, this.changed),
-					(row) -> row.getBoolean(1))
+			.execute(sql, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, List.of(values), (row) -> row.getBoolean(1))
 			.contains(true);
 	}
 

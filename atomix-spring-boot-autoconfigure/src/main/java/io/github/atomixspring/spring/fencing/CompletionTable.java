@@ -21,12 +21,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
 import io.github.atomixspring.internal.spring.work.WorkScope;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
@@ -90,32 +91,38 @@ final class CompletionTable {
 		try (NetworkTimeout limit = NetworkTimeout.beyond(FenceDatabase.MAX_WAIT_SECONDS, connection)) {
 			String table = this.database.qualifiedNameFor(connection);
 			String row = this.prefix + id;
-			return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
-					(timeout) -> switch (this.database.dialect()) {
-						case POSTGRESQL -> {
-							try (Registration watch = claim(connection, row, timeout)) {
-								yield PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
-									.map(this.pipeline::of);
-							}
-						}
-						case MYSQL, MARIADB, H2 -> this.database.insert(connection, table, timeout, row, BEGUN)
-								? Optional.of(update(table, row)) : Optional.empty();
-					});
+			if (this.database.dialect() == FenceDialect.POSTGRESQL) {
+				return insertOnPostgres(connection, table, row, position).map(this.pipeline::of);
+			}
+			return this.database.waits()
+				.elsewhere(RowWaits.Patience.forOwnRow(row, FenceDatabase.MAX_WAIT_SECONDS), connection, false,
+						(timeout) -> this.database.insert(connection, table, timeout, row, BEGUN)
+								? Optional.of(update(table, row)) : Optional.empty());
 		}
 	}
 
-	// A later attempt may end this one, since it does the same work instead.
-	private Registration claim(Connection connection, String row, int timeout) throws SQLException {
+	private Optional<PostgresCompletion> insertOnPostgres(Connection connection, String table, String row,
+			long position) throws SQLException {
+		SqlFunction<Integer, Optional<PostgresCompletion>> insert = (timeout) -> PostgresCompletion.begin(this.database,
+				connection, table, timeout, row, position);
 		WorkScope work = WorkScope.current(this.kind);
 		if (work == null) {
-			return () -> {
-			};
+			return insert.apply(FenceDatabase.MAX_WAIT_SECONDS);
 		}
+		// A later attempt may end this one, since it does the same work instead.
 		Claim claim = new Claim(row, false, work.grant().token(), work.grant().held());
 		TransactionMarks marks = new TransactionMarks(this.database);
 		marks.show(claim);
-		marks.send(connection);
-		return marks.watch(List.of(claim), timeout);
+		Map<String, String> gate = Map.of(row, TransactionMarks.EXCLUSIVE);
+		return this.database.waits()
+			.onPostgres(RowWaits.Patience.of(row, false, FenceDatabase.MAX_WAIT_SECONDS), marks, List.of(claim),
+					(timeout) -> marks.tryGates(connection, gate) ? Optional.of(insert.apply(timeout))
+							: Optional.empty(),
+					(timeout) -> {
+						Optional<PostgresCompletion> begun = insert.apply(timeout);
+						marks.tryGates(connection, gate);
+						return begun;
+					});
 	}
 
 	private Completion update(String table, String row) {

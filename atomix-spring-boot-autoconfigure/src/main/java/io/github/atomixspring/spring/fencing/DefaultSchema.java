@@ -95,6 +95,15 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 		};
 	}
 
+	/**
+	 * Asks PostgreSQL for that right, without harm to the transaction.
+	 */
+	static boolean mayUseAdvisoryLocks(Connection connection) throws SQLException {
+		String right = "HAS_FUNCTION_PRIVILEGE(TO_REGPROCEDURE('%s(bigint)'), 'EXECUTE')";
+		return query(connection, "SELECT CASE WHEN " + right.formatted(TransactionMarks.SHARED) + " AND "
+				+ right.formatted(TransactionMarks.EXCLUSIVE) + " THEN 1 END") != null;
+	}
+
 	private static boolean isListed(Connection connection, String schemaSql, String table) throws SQLException {
 		return query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = " + schemaSql
 				+ " AND TABLE_NAME = '" + table + "'") != null;

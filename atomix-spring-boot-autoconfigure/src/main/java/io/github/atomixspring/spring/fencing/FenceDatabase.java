@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -34,6 +35,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
 import io.github.atomixspring.internal.jdbc.MissingKeyException;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.jdbc.UniqueKey;
@@ -41,9 +43,9 @@ import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
-import io.github.atomixspring.internal.spring.work.Grant;
-import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.internal.support.Sha256;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -70,14 +72,7 @@ public final class FenceDatabase {
 	 */
 	public static final int HOUSEKEEPING_TIMEOUT_SECONDS = 10;
 
-	private static final int TASK_WAIT_SECONDS = 1;
-
-	/**
-	 * The wait for the row of a lock that the method itself acquires, which no probe can
-	 * foresee. A slow table does not count, since the row of the task has waited for
-	 * that.
-	 */
-	private static final int INNER_LOCK_WAIT_SECONDS = 5;
+	private static final Log logger = LogFactory.getLog(FenceDatabase.class);
 
 	private static final int DIGEST_BYTES = 16;
 
@@ -90,6 +85,12 @@ public final class FenceDatabase {
 	private final String cluster;
 
 	private final SingletonSupplier<FenceDialect> preparation;
+
+	private final RowWaits waits = new RowWaits(this);
+
+	private volatile Supplier<@Nullable DataSource> registryRoute = () -> null;
+
+	private volatile boolean lacksAdvisoryLocks;
 
 	private volatile boolean prepared;
 
@@ -179,6 +180,10 @@ public final class FenceDatabase {
 			}
 			prepareWithoutTenant(found);
 		}
+		else if (found == FenceDialect.POSTGRESQL && this.dialect == null
+				&& !DefaultSchema.mayUseAdvisoryLocks(connection)) {
+			doWithoutAdvisoryLocks("their functions are missing, or the user may not execute them");
+		}
 		this.dialect = found;
 		return true;
 	}
@@ -244,9 +249,33 @@ public final class FenceDatabase {
 		}
 		UniqueKey.of("NAME").check(connection, found.sql(), this.table);
 		this.defaultSchema = DefaultSchema.find(connection, found, this.table);
+		if (found == FenceDialect.POSTGRESQL) {
+			checkAdvisoryLocks(connection);
+		}
 		this.dialect = found;
 		this.prepared = true;
 		return found;
+	}
+
+	private void checkAdvisoryLocks(Connection connection) throws SQLException {
+		String key = "(CAST(" + Claim.mark(TransactionMarks.PROCESS_KEY, 0) + " AS BIGINT))";
+		SQLException failure = attempt(connection,
+				"SELECT " + TransactionMarks.SHARED + key + ", " + TransactionMarks.EXCLUSIVE + key);
+		if (failure != null) {
+			if (!SqlDialect.isAccessRuleViolation(failure) && !"0A000".equals(failure.getSQLState())) {
+				throw failure;
+			}
+			doWithoutAdvisoryLocks(SqlFailures.describe(failure));
+		}
+	}
+
+	// The rows alone keep former holders out.
+	private void doWithoutAdvisoryLocks(String cause) {
+		this.lacksAdvisoryLocks = true;
+		logger.warn("The database of the table " + this.table + " has no advisory locks (" + cause + "). Fencing is "
+				+ "safe without them, but the next holder cannot end a frozen one, and waits for it. Let the user "
+				+ "execute pg_try_advisory_xact_lock and pg_try_advisory_xact_lock_shared, or let the database end idle "
+				+ "transactions, as with idle_in_transaction_session_timeout");
 	}
 
 	/**
@@ -360,30 +389,23 @@ public final class FenceDatabase {
 		}
 	}
 
+	RowWaits waits() {
+		return this.waits;
+	}
+
+	boolean hasAdvisoryLocks() {
+		return dialect() == FenceDialect.POSTGRESQL && !this.lacksAdvisoryLocks;
+	}
+
 	/**
-	 * Runs statements that wait for a row, which a lost instance can lock for hours.
-	 * Before its method, a task only waits briefly, since it can come again, and its
-	 * listener has other work.
-	 * @param ofLock whether it is the row of a lock
-	 * @param timeout the seconds that other work waits
-	 * @param statements are given their timeout in seconds
+	 * Returns the connections of the registry, if it reaches its database in its own way.
 	 */
-	public <T> T awaitRow(String row, boolean ofLock, int timeout, SqlFunction<Integer, T> statements)
-			throws SQLException {
-		WorkScope task = WorkScope.current(Grant.TASK);
-		if (task == null || !task.canBePostponed()) {
-			return statements.apply(timeout);
-		}
-		int onceBegun = ofLock ? INNER_LOCK_WAIT_SECONDS : timeout;
-		try {
-			return statements.apply(Math.min(timeout, task.wasEntered() ? onceBegun : TASK_WAIT_SECONDS));
-		}
-		catch (SQLException ex) {
-			if (dialect().sql().isTimeout(ex)) {
-				task.lockedOutOf(row);
-			}
-			throw ex;
-		}
+	@Nullable DataSource registryRoute() {
+		return this.registryRoute.get();
+	}
+
+	void setRegistryRoute(Supplier<@Nullable DataSource> route) {
+		this.registryRoute = route;
 	}
 
 	/**
@@ -423,6 +445,30 @@ public final class FenceDatabase {
 				return (row.next()) ? row.getLong(1) : 0;
 			}
 		});
+	}
+
+	/**
+	 * Runs statements in one transaction, on a connection that has none.
+	 */
+	static <T> T inTransaction(Connection connection, SqlFunction<Connection, T> statements) throws SQLException {
+		boolean autoCommit = connection.getAutoCommit();
+		connection.setAutoCommit(false);
+		try {
+			T result = statements.apply(connection);
+			connection.commit();
+			return result;
+		}
+		catch (SQLException | RuntimeException ex) {
+			if (!connection.isClosed()) {
+				connection.rollback();
+			}
+			throw ex;
+		}
+		finally {
+			if (!connection.isClosed()) {
+				connection.setAutoCommit(autoCommit);
+			}
+		}
 	}
 
 	static void commit(Connection connection) throws SQLException {

@@ -92,13 +92,17 @@ enum FenceDialect {
 
 	// Takes a name and a token, and keeps the greater token.
 	String raise(String name) {
+		return raise(name, epochSeconds());
+	}
+
+	String raise(String name, String writtenAt) {
 		String sql = switch (this) {
 			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) " + KEEP_GREATER;
 			case MYSQL, MARIADB -> "INSERT INTO %1$s (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s)"
 					+ " ON DUPLICATE KEY UPDATE TOKEN = GREATEST(TOKEN, VALUES(TOKEN)), WRITTEN_AT = %2$s";
 			case H2 -> "UPDATE %1$s SET TOKEN = GREATEST(TOKEN, ?2), WRITTEN_AT = %2$s WHERE NAME = ?1";
 		};
-		return sql.formatted(name, epochSeconds());
+		return sql.formatted(name, writtenAt);
 	}
 
 	// MySQL before 8.0 and MariaDB before 10.6 ignore these comments, and wait instead.

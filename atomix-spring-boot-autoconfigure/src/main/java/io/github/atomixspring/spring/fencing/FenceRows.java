@@ -24,10 +24,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
-import io.github.atomixspring.primitive.Registration;
 
 import org.springframework.dao.DuplicateKeyException;
 
@@ -80,21 +79,18 @@ final class FenceRows {
 	 * Sends the marks of a transaction, locks rows until it ends, and raises their
 	 * tokens.
 	 * @param rows have the same kind, and the same token if they have the same name
-	 * @return the tokens of at least those rows that have a greater one, by their keys
+	 * @return at least those rows that were written or have a greater token, by their
+	 * keys
 	 */
-	Map<String, Long> take(Connection connection, TransactionMarks marks, int timeout, List<Row> rows) {
+	Map<String, Stored> take(Connection connection, TransactionMarks marks, int timeout, List<Row> rows) {
 		Fence first = rows.get(0).fence();
-		SqlFunction<Integer, Map<String, Long>> statements = (seconds) -> {
-			try (Registration watch = marks.watch(rows.stream().map(Row::claim).toList(), seconds)) {
-				return raise(connection, marks, seconds, rows);
-			}
-		};
 		String awaited = rows.get(0).key() + ((rows.size() > 1) ? " and " + (rows.size() - 1) + " more" : "");
 		// A task is not postponed for the row of an election, because all other tasks of
 		// its listener need that row too.
+		RowWaits.Patience patience = first.isElection() ? RowWaits.Patience.full(awaited, timeout)
+				: RowWaits.Patience.of(awaited, Fence.LOCK.equals(first.kind()), timeout);
 		return onRow(connection, timeout, first,
-				() -> OldSnapshots.withoutSnapshot(connection, () -> (first.isElection()) ? statements.apply(timeout)
-						: this.database.awaitRow(awaited, Fence.LOCK.equals(first.kind()), timeout, statements)));
+				() -> OldSnapshots.withoutSnapshot(connection, () -> raise(connection, marks, patience, rows)));
 	}
 
 	/**
@@ -119,40 +115,48 @@ final class FenceRows {
 		}
 	}
 
-	private Map<String, Long> raise(Connection connection, TransactionMarks marks, int timeout, List<Row> rows)
-			throws SQLException {
+	private Map<String, Stored> raise(Connection connection, TransactionMarks marks, RowWaits.Patience patience,
+			List<Row> rows) throws SQLException {
+		String writtenAt = this.database.dialect().epochSeconds();
 		if (this.database.dialect() == FenceDialect.POSTGRESQL) {
-			return this.postgres.take(connection, marks.forWait(), timeout, rows);
+			return this.postgres.take(connection, marks, patience, rows, writtenAt);
 		}
-		Map<String, Long> tokens = new LinkedHashMap<>();
+		Map<String, Stored> found = new LinkedHashMap<>();
 		String name = this.database.nameFor(connection);
 		for (Row row : rows) {
-			tokens.put(row.key(), raise(connection, name, timeout, row.fence(), row.key()));
+			found.put(row.key(), this.database.waits()
+				.elsewhere(patience, connection, true, (timeout) -> raise(connection, name, timeout, row, writtenAt)));
 		}
-		return tokens;
+		return found;
 	}
 
-	private long raise(Connection connection, String name, int timeout, Fence fence, String key) throws SQLException {
+	private Stored raise(Connection connection, String name, int timeout, Row row, String writtenAt)
+			throws SQLException {
 		FenceDialect dialect = this.database.dialect();
-		String select = "SELECT TOKEN FROM " + name + " WHERE NAME = ?";
+		Fence fence = row.fence();
+		String from = " FROM " + name + " WHERE NAME = ?";
+		String raise = dialect.raise(name, writtenAt);
 		if (dialect == FenceDialect.H2) {
 			long raised;
 			do {
-				raised = this.database.execute(connection, timeout, dialect.raise(name), key, fence.token());
+				raised = this.database.execute(connection, timeout, raise, row.key(), fence.token());
 			}
-			while (raised == 0 && !insert(connection, timeout, key, fence));
+			while (raised == 0 && !insert(connection, timeout, row.key(), fence));
 		}
 		else {
 			// Two that share a row would deadlock if they then had to raise it.
-			long stored = (fence.isElection() && this.terms.isStoredAt(placeOf(connection), fence))
-					? this.database.execute(connection, timeout, select + dialect.readLatest(), key) : 0;
+			long stored = (fence.isElection() && this.terms.isStoredAt(placeOf(connection), fence)) ? this.database
+				.execute(connection, timeout, "SELECT TOKEN" + from + dialect.readLatest(), row.key()) : 0;
 			if (stored >= fence.token() && stored != 0) {
-				return stored;
+				return new Stored(stored, 0);
 			}
-			this.database.execute(connection, timeout, dialect.raise(name), key, fence.token());
+			this.database.execute(connection, timeout, raise, row.key(), fence.token());
 		}
 		// A plain read could see a snapshot, or begin one before the next fence.
-		return this.database.execute(connection, timeout, select + " FOR UPDATE", key);
+		return new StatementRunner(connection, dialect.sql())
+			.execute("SELECT TOKEN, " + dialect.sql().now() + from + " FOR UPDATE", timeout, List.of(row.key()),
+					(result) -> new Stored(result.getLong(1), result.getLong(2)))
+			.getFirst();
 	}
 
 	private boolean insert(Connection connection, int timeout, String key, Fence fence) throws SQLException {
@@ -185,6 +189,20 @@ final class FenceRows {
 	 * @param key the value of its column {@code NAME}
 	 */
 	record Row(Fence fence, String key, Claim claim) {
+	}
+
+	/**
+	 * A row that a transaction has locked.
+	 *
+	 * @param clock the milliseconds of the database if the transaction may have created
+	 * the row, or else zero
+	 */
+	record Stored(long token, long clock) {
+
+		boolean isNew() {
+			return this.clock != 0;
+		}
+
 	}
 
 }

@@ -30,6 +30,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.node.RegistryStorage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -86,6 +87,11 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 
 	private boolean createsIfEmbedded() {
 		return this.properties.getInitializeSchema() == DatabaseInitializationMode.EMBEDDED;
+	}
+
+	@Nullable DataSource registryRoute() {
+		RegistryStorage storage = this.beans.getBeanProvider(RegistryStorage.class).getIfUnique();
+		return (storage != null) ? storage.ownRoute() : null;
 	}
 
 	boolean hasJdbcRegistry() {

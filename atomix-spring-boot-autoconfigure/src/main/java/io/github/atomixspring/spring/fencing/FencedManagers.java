@@ -87,6 +87,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		DataSource dataSource = (manager != null) ? ManagedDataSource.of(manager) : null;
 		if (manager != null && dataSource != null) {
 			FenceTable table = settings().open(dataSource, FenceTable::new);
+			table.database().setRegistryRoute(() -> settings().registryRoute());
 			table.setRequired(() -> needsTable(name));
 			table.setLoneCluster(() -> settings().loneCluster());
 			table.fence(manager, this.foreignTokens.get());

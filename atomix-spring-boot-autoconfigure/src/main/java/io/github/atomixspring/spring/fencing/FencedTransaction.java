@@ -175,6 +175,9 @@ final class FencedTransaction {
 			this.failure = ex;
 			throw ex;
 		}
+		finally {
+			this.database.handOver();
+		}
 	}
 
 	/**
@@ -396,6 +399,11 @@ final class FencedTransaction {
 		String explain(Fence fence, long token);
 
 		void flush();
+
+		/**
+		 * Notes that the application may use the connection next.
+		 */
+		void handOver();
 
 	}
 

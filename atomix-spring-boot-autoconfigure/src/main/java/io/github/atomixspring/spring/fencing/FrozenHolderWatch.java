@@ -16,21 +16,22 @@
 
 package io.github.atomixspring.spring.fencing;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.SqlFailures;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
@@ -38,154 +39,168 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the session of a former holder on PostgreSQL, while its successor waits for a row
- * of the fence table. That session must have {@linkplain TransactionMarks shown} an
- * earlier claim to the row, so its transaction could only roll back anyway. It must also
- * have been silent for some seconds. A session that blocks for any other reason is never
- * touched.
+ * Looks for frozen holders on PostgreSQL, for all {@linkplain RowWait transactions} of
+ * one pool that wait for a row. It has one thread and one connection, and one look serves
+ * all of them. It ends when nobody has waited for a while.
  */
-final class FrozenHolderWatch implements Registration {
+final class FrozenHolderWatch {
 
 	private static final Log logger = LogFactory.getLog(FrozenHolderWatch.class);
 
-	private static final Duration INTERVAL = Duration.ofSeconds(1);
+	/** A task waits for only a second, and a look must fit into that. */
+	private static final Duration INTERVAL = Duration.ofMillis(400);
 
-	/** A task waits for only a second, and the first look must fit into that. */
-	private static final int LOOKS_PER_TIMEOUT = 5;
+	private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
-	private final CompletableFuture<Void> closed = new CompletableFuture<>();
+	/** Longer than the pauses of a postponed task, which then needs no new login. */
+	private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private final DataSource dataSource;
+	/** Several managers, and methods with exactlyOnce, can use the same pool. */
+	private static final Map<DataSource, FrozenHolderWatch> running = new IdentityHashMap<>();
 
-	private final @Nullable DataSource pool;
+	private final LogThrottle warnings = LogThrottle.perMinute(Schedulers.fallback()::nanoTime);
 
-	/** The mark of the transaction that waits. */
-	private final long waiter;
+	/** Guarded by {@link #running}. */
+	private final List<RowWait> waits = new ArrayList<>();
 
-	/** It waits for the row of one of these. */
-	private final List<Claim> claims;
+	private final EventLoop loop = Schedulers.fallback().newEventLoop("atomix-fence-watch");
 
-	private final Registration timer;
+	/** Why the routes have failed since the last success or warning. */
+	private final List<Exception> failures = new ArrayList<>();
 
-	FrozenHolderWatch(DataSource dataSource, long waiter, List<Claim> claims, int timeout) {
-		this.dataSource = dataSource;
-		// Only the waiting thread knows its tenant.
-		this.pool = new PoolCopies(dataSource, HikariPools::copyForFencing, null).pool();
-		this.waiter = waiter;
-		this.claims = claims;
-		long delay = Math.min(Duration.ofSeconds(Backend.SILENCE_SECONDS).toNanos(),
-				Duration.ofSeconds(timeout).toNanos() / LOOKS_PER_TIMEOUT);
-		this.timer = Schedulers.fallback().schedule(delay, () -> OtherThread.run(this::watch));
-	}
+	private final DataSource key;
 
-	private void watch() {
-		// The transactions that wait for the frozen one may use the whole pool.
-		try (HikariPools.Copy copy = (this.pool != null) ? HikariPools.copyForFencing(this.pool) : null;
-				Connection connection = ((copy != null) ? copy.dataSource() : this.dataSource).getConnection();
-				NetworkTimeout limit = NetworkTimeout.beyond(FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, connection)) {
-			do {
-				look(connection);
-				// A transaction would go on seeing the activity of its first look.
-				FenceDatabase.commit(connection);
-			}
-			while (!Waits.atMost(INTERVAL, this.closed));
-		}
-		catch (SQLException | RuntimeException ex) {
-			logger.warn("A transaction goes on waiting for " + describeRows() + ", "
-					+ "because a former holder that may block it cannot be ended: " + SqlFailures.describe(ex)
-					+ ". Let all instances log in as the same database user, or grant that user pg_signal_backend "
-					+ "and pg_read_all_stats");
-		}
-	}
+	private final WatchConnection connection;
 
-	private void look(Connection connection) throws SQLException {
-		List<Backend> all = Backend.findMarked(connection);
-		// Both are asked afterward, so that they have held for what was seen.
-		if (this.closed.isDone() || !this.claims.stream().allMatch((claim) -> claim.held().getAsBoolean())) {
-			return;
-		}
-		for (Backend blocker : blockers(all)) {
-			List<Backend> former = ofFormerHolder(blocker, all);
-			if (former.stream().anyMatch((backend) -> backend.begun() == 0)) {
-				throw new SQLException("the activity of the session " + blocker.pid() + " is hidden from this user");
-			}
-			if (blocker.silent()) {
-				end(former, connection);
-			}
-		}
-	}
+	private long lastWait = Schedulers.fallback().nanoTime();
 
-	// The waiter may be queued behind another one.
-	private List<Backend> blockers(List<Backend> all) {
-		List<Backend> chain = new ArrayList<>(all.stream().filter(this::isWaiter).toList());
-		for (int i = 0; i < chain.size(); i++) {
-			List<Integer> next = chain.get(i).blockers();
-			all.stream()
-				.filter((backend) -> next.contains(backend.pid()) && !chain.contains(backend))
-				.forEach(chain::add);
-		}
-		return chain.stream().skip(1).toList();
-	}
-
-	private boolean isWaiter(Backend backend) {
-		return backend.marks().contains(this.waiter);
+	private FrozenHolderWatch(DataSource key, WatchConnection connection) {
+		this.key = key;
+		this.connection = connection;
+		this.loop.execute(this::tick);
 	}
 
 	/**
-	 * Returns all sessions of a blocker's hold if that is a former one, or else none.
+	 * Watches a wait of the calling thread if it lasts for some time.
+	 * @return what is closed when the wait has ended
 	 */
-	private List<Backend> ofFormerHolder(Backend blocker, List<Backend> all) {
-		List<Claim> shared = this.claims.stream()
-			.filter((claim) -> claim.tokenIn(blocker.marks()).isPresent())
-			.toList();
-		for (Claim claim : shared) {
-			OptionalLong token = claim.tokenIn(blocker.marks());
-			if (token.getAsLong() < claim.token()) {
-				return all.stream().filter((backend) -> claim.tokenIn(backend.marks()).equals(token)).toList();
+	static Registration watch(FenceDatabase database, RowWait wait, Duration delay) {
+		// Only the waiting thread knows its tenant.
+		DataSource pool = PoolCopies.poolBehind(database.dataSource());
+		Registration timer = Schedulers.fallback().schedule(delay.toNanos(), () -> {
+			synchronized (running) {
+				running.computeIfAbsent((pool != null) ? pool : database.dataSource(),
+						(key) -> new FrozenHolderWatch(key, new WatchConnection(database, pool))).waits
+					.add(wait);
 			}
-		}
-		// It may have too many claims to show them. It has the row of a hold that is
-		// certainly here, so it has lost that hold if it belongs to another process.
-		OptionalLong process = blocker.valueOf(TransactionMarks.PROCESS_KEY);
-		if (!shared.isEmpty() || !this.claims.stream().allMatch(Claim::wholeRow) || process.isEmpty()
-				|| (int) process.getAsLong() == TransactionMarks.PROCESS || all.stream()
-					.noneMatch((backend) -> isWaiter(backend) && backend.blockers().contains(blocker.pid()))) {
-			return List.of();
-		}
-		return all.stream()
-			.filter((backend) -> backend.valueOf(TransactionMarks.PROCESS_KEY).equals(process)
-					&& backend.valueOf(TransactionMarks.THREAD_KEY)
-						.equals(blocker.valueOf(TransactionMarks.THREAD_KEY)))
-			.toList();
+		});
+		return () -> {
+			wait.end();
+			timer.close();
+		};
 	}
 
-	private void end(List<Backend> former, Connection connection) throws SQLException {
-		if (!former.stream().allMatch((backend) -> backend.silent() || !backend.blockers().isEmpty())) {
+	private void tick() {
+		long now = Schedulers.fallback().nanoTime();
+		List<RowWait> open;
+		boolean ends;
+		synchronized (running) {
+			this.waits.removeIf(RowWait::isOver);
+			open = List.copyOf(this.waits);
+			ends = open.isEmpty() && (now - this.lastWait > IDLE_NANOS || !this.connection.isWorthKeeping());
+			if (ends) {
+				running.remove(this.key);
+			}
+		}
+		if (ends) {
+			this.loop.stop();
+			this.connection.close();
 			return;
 		}
-		// An inner transaction is only fenced while its outer one locks the row.
-		for (Backend backend : former.stream()
-			.filter(Backend::silent)
-			.sorted(Comparator.comparingLong(Backend::begun).reversed())
-			.toList()) {
-			if (!backend.terminate(connection)) {
-				return;
+		Duration pause = INTERVAL;
+		try {
+			if (open.isEmpty()) {
+				this.connection.release();
 			}
-			logger.warn("Ended the database session " + backend.pid() + ", whose transaction has blocked "
-					+ describeRows() + ". It belongs to a former holder, which has been " + "silent for at least "
-					+ Backend.SILENCE_SECONDS + " s and could not have committed");
+			else {
+				this.lastWait = now;
+				pause = serve(open);
+			}
+		}
+		finally {
+			this.loop.schedule(pause.toNanos(), this::tick);
 		}
 	}
 
-	private String describeRows() {
-		String others = (this.claims.size() > 1) ? " or one of " + (this.claims.size() - 1) + " others" : "";
-		return "the row '" + this.claims.get(0).subject() + "'" + others + " of the fence table";
+	/**
+	 * Looks once, and returns the time until the next look.
+	 */
+	private Duration serve(List<RowWait> open) {
+		try {
+			List<Backend> all = this.connection.call(false, Backend::findMarked);
+			List<RowWait> left = new ArrayList<>(open);
+			left.removeIf(RowWait::isOver);
+			if (this.connection.mayLeadElsewhere() && !left.isEmpty()
+					&& left.stream().noneMatch((wait) -> all.stream().anyMatch(wait::isWaiter))) {
+				this.connection.tryNextRoute(false);
+				return Duration.ZERO;
+			}
+			// PostgreSQL compares the current role with the login of the other session.
+			if (clear(left, all, false) != null && clear(left, this.connection.call(true, Backend::findMarked),
+					true) instanceof SQLException denial) {
+				return failed(left.getFirst(), denial);
+			}
+			this.failures.clear();
+			return INTERVAL;
+		}
+		catch (SQLException | RuntimeException ex) {
+			return failed(open.getFirst(), ex);
+		}
 	}
 
-	@Override
-	public void close() {
-		this.closed.complete(null);
-		this.timer.close();
+	/**
+	 * Serves waits, and leaves only those in the list for which a right is missing.
+	 * @return the last refusal, if there is one
+	 */
+	private @Nullable SQLException clear(List<RowWait> left, List<Backend> all, boolean asLogin) throws SQLException {
+		SQLException denial = null;
+		for (RowWait wait : List.copyOf(left)) {
+			try {
+				wait.clear(all, (statement) -> this.connection.call(asLogin, statement));
+				left.remove(wait);
+			}
+			catch (SQLException ex) {
+				if (!isDenial(ex)) {
+					throw ex;
+				}
+				denial = ex;
+			}
+		}
+		return denial;
+	}
+
+	private Duration failed(RowWait wait, Exception failure) {
+		this.failures.add(failure);
+		if (this.connection.tryNextRoute(isDenial(failure))) {
+			return Duration.ZERO;
+		}
+		if (!wait.isOver() && this.warnings.isDue(Boolean.toString(isDenial(failure)))) {
+			logger.warn("A transaction goes on waiting for " + wait
+					+ ", and Atomix cannot end a former holder that may " + "block it, but keeps trying: "
+					+ this.failures.stream().map(SqlFailures::describe).distinct().collect(Collectors.joining("; "))
+					+ (this.failures.stream().anyMatch(FrozenHolderWatch::isDenial)
+							? ". Let all instances log in as the same database user, or grant that user "
+									+ "pg_signal_backend and pg_read_all_stats"
+							: ". That takes one more connection, so leave room for it in the database. Behind a pooler "
+									+ "such as PgBouncer, set atomix.registry.jdbc.url to the direct port of the database"));
+		}
+		this.failures.clear();
+		// A right that one wait lacks must not hold up the others.
+		return (isDenial(failure) && this.connection.isOpen()) ? INTERVAL : RETRY_PAUSE;
+	}
+
+	private static boolean isDenial(Exception failure) {
+		return failure instanceof SQLException sql && SqlDialect.POSTGRESQL.isMissingRight(sql);
 	}
 
 }

@@ -184,10 +184,12 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			if (checked) {
 				rows.forEach((row) -> this.marks.show(row.claim()));
 			}
-			Map<String, Long> tokens = this.table.rows().take(holder().getConnection(), this.marks, timeout(), rows);
+			Map<String, FenceRows.Stored> tokens = this.table.rows()
+				.take(holder().getConnection(), this.marks, timeout(), rows);
 			List<Long> greatest = new ArrayList<>(rows.size());
 			for (FenceRows.Row row : rows) {
-				long token = Math.max(row.fence().token(), tokens.getOrDefault(row.key(), Long.MIN_VALUE));
+				FenceRows.Stored stored = tokens.getOrDefault(row.key(), new FenceRows.Stored(row.fence().token(), 0));
+				long token = Math.max(row.fence().token(), stored.token());
 				if (this.foreignTokens != null && token == row.fence().token()) {
 					this.foreignTokens.accepted(this.table, row.fence());
 				}
@@ -265,6 +267,11 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public void flush() {
 			this.status.flush();
+		}
+
+		@Override
+		public void handOver() {
+			this.marks.setSeesTable(false);
 		}
 
 	}

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Phaser;
@@ -28,14 +30,17 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -171,6 +176,36 @@ class PostgresFenceTableTests extends FenceTableTests {
 			});
 			work.accept(2);
 			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> work.accept(1));
+		}
+	}
+
+	@Test
+	void fencesAtTheBeginChangeNoSettingUnlessTheConnectionSeesNoTable() {
+		List<String> sent = new ArrayList<>();
+		SingleConnectionDataSource source = new SingleConnectionDataSource(this.pool.getJdbcUrl(), true) {
+			@Override
+			protected Connection getCloseSuppressingConnectionProxy(Connection target) {
+				ProxyFactory proxy = new ProxyFactory(Connection.class, (MethodInterceptor) (call) -> {
+					if (call.getMethod().getName().equals("prepareStatement")) {
+						sent.add((String) call.getArguments()[0]);
+					}
+					return call.proceed();
+				});
+				proxy.setTarget(super.getCloseSuppressingConnectionProxy(target));
+				return (Connection) proxy.getProxy();
+			}
+		};
+		try (source; Registration job = grant(new Fence("job", "settings", 1, () -> true))) {
+			JdbcTransactionManager manager = new JdbcTransactionManager(source);
+			FenceTable table = new FenceTable(source, "ATOMIX_FENCE", "test", () -> false);
+			table.fence(manager);
+			table.prepare();
+			Runnable work = () -> new TransactionTemplate(manager).execute((status) -> status);
+			under("settings", 1, work);
+			assertThat(sent).isNotEmpty().noneMatch((sql) -> sql.contains("SET_CONFIG"));
+			new JdbcTemplate(source).execute("SET search_path TO tenant");
+			under("settings", 2, work);
+			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("settings", 1, work));
 		}
 	}
 

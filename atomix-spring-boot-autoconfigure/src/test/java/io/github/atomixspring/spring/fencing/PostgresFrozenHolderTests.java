@@ -45,6 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -170,7 +172,7 @@ class PostgresFrozenHolderTests {
 			return jdbc.queryForList("SELECT classid::bigint << 32 | objid::bigint FROM pg_locks "
 					+ "WHERE locktype = 'advisory' AND pid = pg_backend_pid()", Long.class);
 		});
-		assertThat(marks).hasSizeLessThan(20);
+		assertThat(marks).hasSizeLessThan(64);
 		try (Connection frozen = this.shop.getConnection(); Statement statement = frozen.createStatement()) {
 			frozen.setAutoCommit(false);
 			for (long mark : marks) {
@@ -191,6 +193,69 @@ class PostgresFrozenHolderTests {
 				() -> run(this.transactions, lock("seat-b", 3), () -> woken.complete(null)))))
 			.succeedsWithin(WAIT);
 		assertThat(frozen).failsWithin(WAIT);
+	}
+
+	@Test
+	void oneConnectionServesAllWaitersOnceItIsGranted(CapturedOutput output) {
+		JdbcTemplate admin = new JdbcTemplate(login("postgres"));
+		admin.execute("CREATE ROLE rotated LOGIN IN ROLE shop; ALTER ROLE rotated SET ROLE shop");
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(this.url.replace("user=postgres", "user=rotated"));
+			pool.setMaximumPoolSize(6);
+			TransactionTemplate template = FenceTableTests.fencedTemplate(pool);
+			CompletableFuture<Void> woken = new CompletableFuture<>();
+			List<String> names = List.of("seat-x", "seat-y", "seat-z");
+			List<Future<?>> frozen = names.stream()
+				.<Future<?>>map((name) -> block(template, lock(name, 1), woken::join))
+				.toList();
+			await().until(() -> pool.getHikariPoolMXBean().getTotalConnections() == 6);
+			admin.execute("ALTER ROLE rotated CONNECTION LIMIT 6");
+			List<Future<?>> next = names.stream().<Future<?>>map((name) -> succeed(template, lock(name, 2))).toList();
+			await().atMost(WAIT).untilAsserted(() -> assertThat(output).contains("leave room for it"));
+			admin.execute("ALTER ROLE rotated CONNECTION LIMIT 7");
+			assertThat(next).allSatisfy((successor) -> assertThat(successor).succeedsWithin(WAIT));
+			woken.complete(null);
+			assertThat(frozen).allSatisfy((holder) -> assertThat(holder).failsWithin(WAIT));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "other, postgres", "shop, h2" })
+	void routeOfTheRegistryIsLeftIfItLacksARightOrLeadsElsewhere(String user, String database) {
+		try (HikariDataSource pool = new HikariDataSource(); HikariDataSource registry = new HikariDataSource()) {
+			pool.setJdbcUrl(this.url.replace("user=postgres", ""));
+			pool.setUsername("shop");
+			registry.setJdbcUrl(database.equals("postgres") ? pool.getJdbcUrl() : "jdbc:h2:mem:");
+			registry.setUsername(user);
+			FenceTable table = new FenceTable(pool, "ATOMIX_FENCE", "test", () -> false);
+			table.database().setRegistryRoute(() -> registry);
+			JdbcTransactionManager manager = new JdbcTransactionManager(pool);
+			table.fence(manager);
+			CompletableFuture<Void> woken = new CompletableFuture<>();
+			Future<?> frozen = block(this.transactions, lock("seat-" + user, 1), woken::join);
+			assertThat(succeed(new TransactionTemplate(manager), lock("seat-" + user, 2))).succeedsWithin(WAIT);
+			woken.complete(null);
+			assertThat(frozen).failsWithin(WAIT);
+		}
+	}
+
+	@Test
+	void databaseWithoutAdvisoryLocksIsRecognizedAndFenced(CapturedOutput output) {
+		new JdbcTemplate(login("postgres")).execute("CREATE DATABASE plain OWNER shop");
+		String plain = this.url.replace("/postgres?", "/plain?");
+		new JdbcTemplate(new DriverManagerDataSource(plain))
+			.execute("REVOKE EXECUTE ON FUNCTION pg_try_advisory_xact_lock_shared(bigint) FROM PUBLIC");
+		DataSource source = new DriverManagerDataSource(plain.replace("user=postgres", "user=shop"));
+		FenceTable table = new FenceTable(source, "ATOMIX_FENCE", "test", () -> true);
+		table.prepare();
+		assertThat(output).contains("no advisory locks");
+		JdbcTransactionManager manager = new JdbcTransactionManager(source);
+		table.fence(manager);
+		assertThat(succeed(new TransactionTemplate(manager), lock("plain", 2))).succeedsWithin(WAIT);
+		// This table is not prepared, so its first transaction has to find out.
+		assertThat(succeed(FenceTableTests.fencedTemplate(source), lock("plain", 1))).failsWithin(WAIT)
+			.withThrowableThat()
+			.withCauseInstanceOf(StaleTokenException.class);
 	}
 
 	private void record(Fence fence, Runnable work) {

@@ -82,6 +82,8 @@ final class RegistryDatabase implements RegistryStorage, AutoCloseable {
 
 	private volatile boolean loginPostponed;
 
+	private volatile boolean ownRoute;
+
 	private RegistryDatabase(DataSource setup, DataSource registry, DataSource archive, Runnable... closers) {
 		this.setup = setup;
 		this.registry = registry;
@@ -191,6 +193,16 @@ final class RegistryDatabase implements RegistryStorage, AutoCloseable {
 
 	DataSource dataSource() {
 		return this.registry;
+	}
+
+	RegistryDatabase withOwnRoute(boolean own) {
+		this.ownRoute = own;
+		return this;
+	}
+
+	@Override
+	public @Nullable DataSource ownRoute() {
+		return this.ownRoute ? this.registry : null;
 	}
 
 	DataSource archiveDataSource() {

@@ -94,7 +94,8 @@ public final class HikariPools {
 	static @Nullable DataSource unwrap(DataSource dataSource) {
 		HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class,
 				HikariDataSource.class);
-		return (pool != null && pool.getClass() == HikariDataSource.class) ? pool : null;
+		return (pool != null && (pool.getClass() == HikariDataSource.class || pool instanceof RegistryPool)) ? pool
+				: null;
 	}
 
 	/**
@@ -113,17 +114,23 @@ public final class HikariPools {
 				&& SERVER_URL.matcher(String.valueOf(pool.getJdbcUrl())).lookingAt();
 	}
 
-	static boolean isClosed(DataSource pool) {
+	public static boolean isClosed(DataSource pool) {
 		return ((HikariDataSource) pool).isClosed();
 	}
 
 	public static Copy copyForOutbox(DataSource dataSource) {
-		return copyOfOne(dataSource, "atomix-outbox");
+		return ofOne(copy(dataSource, null, null), "atomix-outbox");
 	}
 
-	public static Copy copyForFencing(DataSource dataSource) {
-		Copy copy = copyOfOne(dataSource, "atomix-fencing");
-		// Each wait has a copy of its own, and their meters would have the same name.
+	/**
+	 * Copies a pool, for one connection.
+	 * @param login the pool whose user it logs in as, or null for the same one
+	 */
+	public static Copy copyForFencing(DataSource dataSource, @Nullable DataSource login) {
+		Credentials user = (login instanceof HikariDataSource other) ? other.getCredentials()
+				: Credentials.of(null, null);
+		Copy copy = ofOne(copy(dataSource, user.getUsername(), user.getPassword()), "atomix-fencing");
+		// Each pool has a copy of its own, and their meters would have the same name.
 		HikariDataSource pool = (HikariDataSource) copy.dataSource;
 		if (pool.getMetricsTrackerFactory() != null) {
 			pool.setMetricsTrackerFactory(null);
@@ -132,8 +139,7 @@ public final class HikariPools {
 		return copy;
 	}
 
-	private static Copy copyOfOne(DataSource dataSource, String name) {
-		Copy copy = copy(dataSource, null, null);
+	private static Copy ofOne(Copy copy, String name) {
 		HikariDataSource pool = (HikariDataSource) copy.dataSource;
 		pool.setPoolName(name);
 		pool.setMaximumPoolSize(1);

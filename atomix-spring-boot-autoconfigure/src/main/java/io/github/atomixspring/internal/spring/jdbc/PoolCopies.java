@@ -75,7 +75,14 @@ public final class PoolCopies {
 	 * one at any time, or replace it to change the login.
 	 */
 	public @Nullable DataSource pool() {
-		return Libraries.HIKARI ? HikariPools.unwrap(this.target) : null;
+		return poolBehind(this.target);
+	}
+
+	/**
+	 * Returns the pool to which a data source leads now, if it can be copied.
+	 */
+	public static @Nullable DataSource poolBehind(DataSource dataSource) {
+		return Libraries.HIKARI ? HikariPools.unwrap(DataSourceProxies.targetOf(dataSource)) : null;
 	}
 
 	Optional<Copy> of(DataSource pool) throws SQLException {

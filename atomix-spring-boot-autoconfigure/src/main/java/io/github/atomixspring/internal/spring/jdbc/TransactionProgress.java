@@ -56,6 +56,22 @@ public final class TransactionProgress {
 	}
 
 	/**
+	 * Returns whether the transaction is known to have run no statement.
+	 */
+	public boolean isIdle() throws SQLException {
+		return Boolean.FALSE.equals(begun());
+	}
+
+	/**
+	 * Returns whether MariaDB gives even a serializable transaction a snapshot, from its
+	 * first statement on.
+	 */
+	public boolean hasSnapshotIsolation() throws SQLException {
+		return this.dialect == SqlDialect.MARIADB && ask("SELECT COUNT(*) FROM information_schema.SESSION_VARIABLES"
+				+ " WHERE VARIABLE_NAME = 'INNODB_SNAPSHOT_ISOLATION' AND VARIABLE_VALUE = 'ON'");
+	}
+
+	/**
 	 * Returns false only if the transaction is known to have written nothing.
 	 */
 	public boolean mayHaveWritten() throws SQLException {

@@ -113,13 +113,17 @@ public final class OldSnapshots {
 			return false;
 		}
 		TransactionProgress progress = new TransactionProgress(connection);
+		if (progress.isInnoDb() && connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
+			return progress.hasSnapshotIsolation() && progress.hasBegun();
+		}
 		// The cheaper question comes first: PostgreSQL's driver asks its server for the
 		// isolation level, and knows the rest.
 		return (progress.isInnoDb()) ? keepsSnapshot(connection, progress) && hasRead(connection, progress)
 				: progress.hasBegun() && keepsSnapshot(connection, progress);
 	}
 
-	// At SERIALIZABLE, MySQL and MariaDB lock and read the current rows.
+	// At SERIALIZABLE, MySQL and MariaDB lock what they read, instead of beginning a
+	// snapshot with it.
 	private static boolean keepsSnapshot(Connection connection, TransactionProgress progress) throws SQLException {
 		int level = connection.getTransactionIsolation();
 		return (progress.isInnoDb()) ? level == Connection.TRANSACTION_REPEATABLE_READ

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.internal.spring.node;
 
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * The database of a registry.
  */
@@ -32,5 +36,11 @@ public interface RegistryStorage {
 	 * a process can take longer than a node waits for its registry.
 	 */
 	void completeLogin();
+
+	/**
+	 * Returns the connections if they have a URL, a user or a data source of their own,
+	 * or null if they take the way of the application.
+	 */
+	@Nullable DataSource ownRoute();
 
 }

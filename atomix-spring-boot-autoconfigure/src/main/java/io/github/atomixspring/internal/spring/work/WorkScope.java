@@ -372,6 +372,13 @@ public final class WorkScope {
 		this.lastAttempt = last;
 	}
 
+	/**
+	 * Returns whether the task has been delivered before, or has its last attempt.
+	 */
+	public boolean probesRows() {
+		return this.rowProbe != null;
+	}
+
 	public Grant grant() {
 		return this.grant;
 	}

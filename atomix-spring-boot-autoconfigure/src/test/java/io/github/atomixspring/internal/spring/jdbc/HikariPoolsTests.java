@@ -38,7 +38,7 @@ class HikariPoolsTests {
 		try (HikariDataSource pool = new HikariDataSource()) {
 			pool.setJdbcUrl("jdbc:h2:mem:");
 			pool.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(meters));
-			try (HikariPools.Copy copy = HikariPools.copyForFencing(pool);
+			try (HikariPools.Copy copy = HikariPools.copyForFencing(pool, null);
 					Connection connection = copy.dataSource().getConnection()) {
 				assertThat(connection.isValid(1)).isTrue();
 				assertThat(meters.getMeters()).isEmpty();

@@ -22,10 +22,12 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
 
 /**
@@ -54,6 +56,21 @@ class MariaDbUsedConnectionTests extends UsedConnectionTests {
 		this.transaction.executeWithoutResult((status) -> {
 			read();
 			this.work.joining();
+		});
+	}
+
+	@Test
+	void serializableTransactionWithSnapshotIsolationIsRefusedAfterItsFirstStatement() {
+		start(true, UnaryOperator.identity());
+		JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+		Assumptions.assumeFalse(jdbc.queryForList("SHOW VARIABLES LIKE 'innodb_snapshot_isolation'").isEmpty());
+		this.transaction.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+		this.transaction.executeWithoutResult((status) -> {
+			jdbc.execute("SET SESSION innodb_snapshot_isolation = ON");
+			this.work.joining();
+			read();
+			assertRefused(this.work::other, "before the transaction begins");
+			jdbc.execute("SET SESSION innodb_snapshot_isolation = DEFAULT");
 		});
 	}
 

@@ -94,6 +94,22 @@ class LockedRowTests {
 	}
 
 	@Test
+	void taskWhoseRowAnAdministratorHasLockedLetsOthersPass() {
+		long id = submitTwo("administered");
+		TransactionTemplate transactions = new TransactionTemplate(this.application.manager());
+		try (Registration earlier = new Fence(Fence.TASK, "administered/" + id, 1, () -> true).bind()) {
+			transactions.execute((status) -> id);
+		}
+		String row = this.application.jdbc()
+			.queryForObject("SELECT NAME FROM ATOMIX_FENCE WHERE NAME LIKE 'task:administered%'", String.class);
+		transactions.executeWithoutResult((status) -> {
+			this.application.jdbc().queryForList("SELECT * FROM ATOMIX_FENCE WHERE NAME = ? FOR UPDATE", row);
+			awaitDone("administered", 1);
+		});
+		awaitDone("administered", 2);
+	}
+
+	@Test
 	void methodThatWouldMeetTheLockedRowItselfIsNotBegun() {
 		taskWhoseFenceRowIsLockedLetsOthersPass("nested");
 		assertThat(calls).containsExactly("second", "first");
@@ -157,6 +173,11 @@ class LockedRowTests {
 		@Transactional
 		@TaskListener(queue = "transactional", maxAttempts = "1")
 		void transactional(String task) {
+		}
+
+		@Transactional
+		@TaskListener("administered")
+		void administered(String task) {
 		}
 
 		@Transactional
