@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Month;
 import java.util.List;
@@ -81,6 +82,18 @@ class KeyCheckTests {
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> write(kind, 17L))
 			.withMessageContainingAll("'credits'", "string", "whole number");
 		write(kind, "18");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "map", "counters", "set", "multimap-keys", "multimap-values" })
+	void keyThatEarlierReleasesCannotReadWaitsForTheUpgrade(String kind) {
+		this.cluster = new FakeCluster(FeatureLevel.PRECISE_KEYS - 1);
+		Timestamp micros = Timestamp.valueOf("2027-01-08 10:00:00.123456");
+		write(kind, new Timestamp(micros.getTime()));
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> write(kind, micros))
+			.withMessageContainingAll("'credits'", "feature level");
+		this.cluster.raise(FeatureLevel.PRECISE_KEYS);
+		write(kind, micros);
 	}
 
 	@Test
