@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.spring.work;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.transaction.support.ResourceHolder;
 import org.springframework.transaction.support.ResourceTransactionManager;
@@ -54,7 +56,7 @@ public final class ResourcelessTransactions {
 	public static boolean isCurrent() {
 		boolean found = false;
 		for (OpenTransaction transaction : WorkThread.transactions()) {
-			if (isResourceless(transaction.manager())) {
+			if (isManager(transaction.manager().getClass())) {
 				found = true;
 			}
 			// Such a transaction may be suspended, and otherwise its resource is bound.
@@ -65,19 +67,18 @@ public final class ResourcelessTransactions {
 		// Spring Batch's manager is usually no bean, but binds itself as a key.
 		Map<Object, Object> bound = TransactionSynchronizationManager.getResourceMap();
 		for (Object key : bound.keySet()) {
-			found |= isResourceless(key);
+			found |= isManager(key.getClass());
 		}
 		return found && bound.values()
 			.stream()
 			.noneMatch((resource) -> resource instanceof ResourceHolder holder && mayRollBack(holder));
 	}
 
-	private static boolean isResourceless(Object manager) {
-		Class<?> type = manager.getClass();
-		while (type != null && !MANAGERS.contains(type.getName())) {
-			type = type.getSuperclass();
-		}
-		return type != null;
+	/**
+	 * Returns whether a class is that of a manager of such transactions.
+	 */
+	public static boolean isManager(@Nullable Class<?> type) {
+		return type != null && (MANAGERS.contains(type.getName()) || isManager(type.getSuperclass()));
 	}
 
 	private static boolean mayRollBack(ResourceHolder holder) {

@@ -41,6 +41,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.integration.transaction.PseudoTransactionManager;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
@@ -78,10 +79,11 @@ class TablesAtStartTests {
 	}
 
 	@Test
-	void missingOutboxIsRefusedWithTheRepairUnlessItIsTurnedOff() {
+	void missingOutboxIsRefusedWithTheRepairUnlessNothingNeedsIt() {
 		JdbcTemplate owner = migrate(this.url, "h2");
 		owner.execute("DROP TABLE ATOMIX_OUTBOX");
 		this.runner.withPropertyValues("atomix.outbox.submit-after-commit=false").run(TablesAtStartTests::assertWorks);
+		this.runner.withBean(PseudoTransactionManager.class).run(TablesAtStartTests::assertWorks);
 		owner.execute(repair("ATOMIX_OUTBOX", "Cannot read the outbox"));
 		this.runner.run(TablesAtStartTests::assertWorks);
 	}
