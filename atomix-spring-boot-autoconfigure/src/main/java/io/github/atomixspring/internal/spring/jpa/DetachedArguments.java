@@ -32,66 +32,98 @@ import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 
 /**
  * The entities that a locked method has got from its caller, and that no refresh can
- * reach. Merging one would overwrite its row with a state from before the lock.
+ * reach. Merging one could overwrite its row with a state from before the lock. That can
+ * only be ruled out for an entity that an enclosing locked method has loaded or saved.
  *
  * @param user the method, as the subject of a sentence
- * @param entities those that may still turn out to be new, by identity
+ * @param entities those that may still turn out to be new or current, by identity
+ * @param outer those of the enclosing locked method
+ * @param rows what all of these methods have loaded and saved
  */
-record DetachedArguments(String user, Set<Object> entities) {
+record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedArguments outer, KnownRows rows) {
 
 	private static final ThreadLocal<@Nullable DetachedArguments> current = new ThreadLocal<>();
 
 	/**
 	 * Refuses to save the detached arguments of a call.
 	 * @param beans has the persistence units
-	 * @return what the same thread closes when the call has ended, or null
+	 * @return what the same thread closes when the call has ended
 	 */
-	static @Nullable Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans) {
+	static Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans) {
 		Set<Object> entities = EntityArguments.findUnmanaged(arguments);
-		if (entities.isEmpty()) {
-			return null;
-		}
-		for (EntityManagerFactory unit : beans.getBeanProvider(EntityManagerFactory.class)) {
-			Object actual = (unit instanceof EntityManagerFactoryInfo info) ? info.getNativeEntityManagerFactory()
-					: unit;
-			if (actual instanceof SessionFactoryImplementor factory) {
-				StaleEntityListener.register(factory);
+		if (!entities.isEmpty()) {
+			for (EntityManagerFactory unit : beans.getBeanProvider(EntityManagerFactory.class)) {
+				Object actual = (unit instanceof EntityManagerFactoryInfo info) ? info.getNativeEntityManagerFactory()
+						: unit;
+				if (actual instanceof SessionFactoryImplementor factory) {
+					StaleEntityListener.register(factory);
+					KnownRowsListener.register(factory);
+				}
 			}
 		}
-		return ThreadLocals.bind(current, new DetachedArguments(user, entities));
+		DetachedArguments outer = current.get();
+		KnownRows rows = (outer != null) ? outer.rows : new KnownRows();
+		Registration binding = ThreadLocals.bind(current, new DetachedArguments(user, entities, outer, rows));
+		return (outer != null) ? binding : () -> {
+			binding.close();
+			rows.clear();
+		};
 	}
 
-	static void beforePersist(Object entity) {
-		DetachedArguments call = current.get();
-		if (call != null) {
+	static @Nullable DetachedArguments current() {
+		return current.get();
+	}
+
+	static boolean contains(Object entity) {
+		return findCall(entity) != null;
+	}
+
+	/**
+	 * Lets the calls of this thread save an entity from now on.
+	 */
+	static void allow(Object entity) {
+		for (DetachedArguments call = current.get(); call != null; call = call.outer) {
 			call.entities.remove(entity);
 		}
 	}
 
 	/**
-	 * Lets the next flush fail if an argument is merged into an existing row. The merge
-	 * itself passes, since deleting a detached entity begins with one.
+	 * Lets the next flush fail if an argument is merged into a row that it may not know.
+	 * The merge itself passes, since deleting a detached entity begins with one.
 	 */
 	static void beforeMerge(SessionImplementor session, @Nullable String entityName, Object entity) {
-		DetachedArguments call = current.get();
-		if (call == null || !call.entities.contains(entity)
-				|| session.getPersistenceContextInternal().isEntryFor(entity)) {
+		DetachedArguments call = findCall(entity);
+		if (call == null || session.getPersistenceContextInternal().isEntryFor(entity)) {
 			return;
 		}
 		EntityPersister persister = session.getEntityPersister(entityName, entity);
-		if (persister.isVersioned() || !persister.isMutable()) {
+		if (!isGuarded(persister)) {
 			return;
 		}
 		Object stored = findStored(session, persister, entity);
-		if (stored == null) {
-			call.entities.remove(entity);
+		if (stored == null || new Merge(persister, entity, stored, call.rows).losesNothing(session)) {
+			allow(entity);
 			return;
 		}
 		StaleEntities.of(session, new StaleEntityWarnings(call.user))
 			.refuse(stored, call.user + " cannot save " + persister.getEntityName() + " with the ID "
 					+ persister.getIdentifier(entity, session) + ". It came with an argument as a detached JPA entity, "
+					+ ((call.rows.stateOf(entity) != null)
+							? "and its row or a collection has changed since it was loaded or saved, " : "")
 					+ "so merging it could overwrite the work of the previous holder of the lock. Pass its ID and load "
 					+ "it under the lock, or give it a @Version attribute");
+	}
+
+	private static @Nullable DetachedArguments findCall(Object entity) {
+		DetachedArguments call = current.get();
+		while (call != null && !call.entities.contains(entity)) {
+			call = call.outer;
+		}
+		return call;
+	}
+
+	static boolean isGuarded(EntityPersister persister) {
+		return !persister.isVersioned() && persister.isMutable();
 	}
 
 	private static @Nullable Object findStored(SessionImplementor session, EntityPersister persister, Object entity) {

@@ -87,6 +87,19 @@ record Element(CollectionPersister persister, @Nullable Object key, @Nullable Ob
 		return new Element(this.persister, this.key, values().copy(valueType(), this.value));
 	}
 
+	/**
+	 * Lists a content as elements that can only be compared, and refer to no entity.
+	 */
+	static Object[] copiesWithoutEntities(CollectionPersister persister, Object content) {
+		return all(persister, content).stream().map(Element::copyWithoutEntities).toArray();
+	}
+
+	private Element copyWithoutEntities() {
+		return new Element(this.persister,
+				(this.key != null) ? values().copyWithoutEntities(keyType(), this.key) : null,
+				values().copyWithoutEntities(valueType(), this.value));
+	}
+
 	boolean hasSameKey(Element other) {
 		return this.key == other.key || values().isSame(keyType(), this.key, other.key);
 	}

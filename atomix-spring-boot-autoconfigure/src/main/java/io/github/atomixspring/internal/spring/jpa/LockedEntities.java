@@ -64,6 +64,8 @@ public final class LockedEntities {
 
 	private volatile @Nullable BeanFactory units;
 
+	private volatile boolean listens;
+
 	/**
 	 * Creates an instance.
 	 * @param user what acquires the locks, as the subject of a sentence
@@ -132,7 +134,7 @@ public final class LockedEntities {
 
 	/**
 	 * Refreshes the entities of the calling thread, which has just acquired a lock. The
-	 * work cannot save those of its arguments that are detached.
+	 * work cannot save those of its arguments that are detached and may be stale.
 	 * @param grant how the lock relates to those that the thread held before
 	 * @param arguments the arguments of the work
 	 * @param separate whether the work suspends the transaction of its caller
@@ -151,17 +153,29 @@ public final class LockedEntities {
 				}
 			}
 		}
-		BeanFactory beans = this.units;
-		// Under other locks, the arguments may have been loaded under one of them.
-		Registration detached = (grant == Grant.FIRST && beans != null && Libraries.HIBERNATE)
-				? DetachedArguments.guard(this.user, arguments, beans) : null;
-		Registration scope = ThreadLocals.bind(innermost,
-				(grant == Grant.REENTERED && outer != null) ? outer : new Scope(this.warnings, new HashSet<>()));
+		Scope own = (grant == Grant.REENTERED && outer != null) ? outer
+				: new Scope(this.warnings, grant == Grant.REENTERED, new HashSet<>());
+		// What was loaded under the same lock outside of a locked method is not on
+		// record.
+		Registration detached = guard((own.inherited()) ? new Object[0] : arguments);
+		Registration scope = ThreadLocals.bind(innermost, own);
 		return () -> {
 			try (detached) {
 				scope.close();
 			}
 		};
+	}
+
+	private @Nullable Registration guard(@Nullable Object[] arguments) {
+		BeanFactory beans = this.units;
+		if (beans == null || !Libraries.HIBERNATE) {
+			return null;
+		}
+		if (!this.listens) {
+			BoundEntityManager.noteRows(beans);
+			this.listens = true;
+		}
+		return DetachedArguments.guard(this.user, arguments, beans);
 	}
 
 	/**
@@ -196,7 +210,7 @@ public final class LockedEntities {
 	 * @return null if entities are left alone
 	 */
 	public @Nullable Runnable newRefreshAfterFencing() {
-		return this.enabled ? new Scope(this.warnings, new HashSet<>())::refreshAfterFencing : null;
+		return this.enabled ? new Scope(this.warnings, false, new HashSet<>())::refreshAfterFencing : null;
 	}
 
 	static boolean isUnderLock() {
@@ -209,7 +223,7 @@ public final class LockedEntities {
 	public enum Grant {
 
 		/**
-		 * The thread held none, so its arguments were loaded without a lock.
+		 * The thread held none.
 		 */
 		FIRST,
 
@@ -229,9 +243,10 @@ public final class LockedEntities {
 	 * The work under one lock.
 	 *
 	 * @param warnings the warnings of its user
+	 * @param inherited whether the lock was taken by hand, or is kept by a transaction
 	 * @param fenced the persistence units that were refreshed after fencing
 	 */
-	private record Scope(StaleEntityWarnings warnings, Set<Object> fenced) {
+	private record Scope(StaleEntityWarnings warnings, boolean inherited, Set<Object> fenced) {
 
 		void refreshAfterFencing() {
 			for (BoundEntityManager manager : BoundEntityManager.all()) {

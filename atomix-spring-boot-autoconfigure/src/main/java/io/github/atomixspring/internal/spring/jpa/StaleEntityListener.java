@@ -95,7 +95,7 @@ final class StaleEntityListener implements LoadEventListener, AutoFlushEventList
 
 	@Override
 	public void onPersist(PersistEvent event) {
-		DetachedArguments.beforePersist(event.getObject());
+		DetachedArguments.allow(event.getObject());
 		EventSource session = event.getSession();
 		StaleEntities.ifPresent(session, (entities) -> {
 			Object entity = event.getObject();

@@ -122,6 +122,35 @@ record Values(SessionFactoryImplementor factory) {
 		return type.deepCopy(value, this.factory);
 	}
 
+	/**
+	 * Returns a copy that can only be compared, and that refers to no entity.
+	 */
+	@Nullable Object copyWithoutEntities(Type type, @Nullable Object value) {
+		if (value == null || value == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
+			return value;
+		}
+		if (type instanceof BasicType) {
+			return copy(type, value);
+		}
+		if (type instanceof ComponentType embedded) {
+			return copyWithoutEntities(embedded.getSubtypes(), embedded.getPropertyValues(value));
+		}
+		if (type instanceof EntityType association) {
+			EntityPersister target = association.getAssociatedEntityPersister(this.factory);
+			return copyWithoutEntities(target.getIdentifierType(), id(target, value));
+		}
+		return (type.isCollectionType()) ? List.of() : (type.isAnyType()) ? reference(value) : copy(type, value);
+	}
+
+	@Nullable Object[] copyWithoutEntities(Type[] types, @Nullable Object[] values) {
+		// No stream: this runs for each entity that is loaded under a lock.
+		@Nullable Object[] copies = new Object[types.length];
+		for (int i = 0; i < types.length; i++) {
+			copies[i] = copyWithoutEntities(types[i], values[i]);
+		}
+		return copies;
+	}
+
 	private boolean matches(Type type, @Nullable Object before, @Nullable Object after,
 			BiPredicate<Object, Object> tolerated) {
 		if (before == after) {
@@ -173,7 +202,10 @@ record Values(SessionFactoryImplementor factory) {
 				? target.getIdentifierMapping().getIdentifier(entityOrId) : entityOrId;
 	}
 
-	private List<Object> reference(Object entity) {
+	private List<?> reference(Object entity) {
+		if (entity instanceof List<?> copy) {
+			return copy;
+		}
 		LazyInitializer proxy = HibernateProxy.extractLazyInitializer(entity);
 		return Arrays.asList((proxy != null) ? proxy.getPersistentClass() : entity.getClass(),
 				this.factory.getPersistenceUnitUtil().getIdentifier(entity));

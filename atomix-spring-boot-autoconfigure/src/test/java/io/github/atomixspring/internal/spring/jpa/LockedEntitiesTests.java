@@ -865,6 +865,40 @@ class LockedEntitiesTests {
 		assertThat(stored("balance")).isEqualTo("2");
 	}
 
+	@Test
+	void nestedMethodRefusesAnArgumentWhoseRowHasChangedAndSavesTheOthers() {
+		this.request.close();
+		this.work.withoutTransaction("batch", () -> {
+			Account stale = account(1);
+			Account current = account(2);
+			this.otherHolder.update("UPDATE account SET balance = 100 WHERE id = 1");
+			stale.deposit(1);
+			assertRefused(stale, () -> this.entities.merge(stale), "Account with the ID 1");
+			for (int i = 0; i < 2; i++) {
+				current.deposit(1);
+				current.visited = Instant.parse("2026-01-01T10:00:00.123456789Z");
+				this.work.save(current, () -> this.entities.merge(current));
+			}
+		});
+		assertThat(List.of(account(1).balance, account(2).balance)).containsExactly(100L, 2L);
+	}
+
+	@Test
+	void entityThatWasLoadedUnderTheSameLockByHandIsMerged() {
+		this.request.close();
+		DistributedLock lock = SingleMember.atomix().lock("jpa-a");
+		lock.lock();
+		try {
+			Account account = account(1);
+			account.deposit(1);
+			this.work.given(account, () -> this.work.save(account, () -> this.entities.merge(account)));
+		}
+		finally {
+			lock.unlock();
+		}
+		assertThat(stored("balance")).isEqualTo("1");
+	}
+
 	private void assertRefused(Object argument, Runnable merge, String entity) {
 		assertThatRuntimeException().isThrownBy(
 				() -> this.work.given(argument, () -> this.transaction.executeWithoutResult((status) -> merge.run())))
