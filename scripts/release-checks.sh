@@ -21,7 +21,7 @@ suite=verification/atomix-faults/target/atomix-faults.jar
 # The fault suite has this exit code too.
 skipped=3
 # The last release, which is the only one from which a cluster upgrades while it runs.
-release=be10f07d
+release=2233761d
 
 fail() {
 	echo "$1" >&2

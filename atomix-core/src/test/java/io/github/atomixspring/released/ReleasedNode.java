@@ -19,10 +19,13 @@ package io.github.atomixspring.released;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
@@ -52,7 +55,8 @@ public final class ReleasedNode implements AutoCloseable {
 
 	private static final List<Stored> CONTENT = List.of(new StoredValues(), new StoredMaps(), new StoredCollections(),
 			new StoredClaims(), new StoredMessages(), new StoredTasks(), new StoredOrderedTasks(),
-			new StoredSetAsideTasks(), new StoredPermits(), new StoredFencedWrites(), new StoredPrivateFields());
+			new StoredSetAsideTasks(), new StoredPermits(), new StoredFencedWrites(), new StoredPrivateFields(),
+			new StoredFinishedTasks(), new StoredCaches(), new StoredLockChains());
 
 	private final AtomixReplica replica;
 
@@ -101,12 +105,24 @@ public final class ReleasedNode implements AutoCloseable {
 		Path path = Path.of(args[1]);
 		int partitions = Integer.parseInt(args[2]);
 		if (args[0].equals("write")) {
+			stopForAnHour(path.resolve(NODE), partitions);
 			new ReleasedNode(path.resolve(NODE), partitions).write(path, Boolean.parseBoolean(args[3]));
 		}
 		else {
 			Files.write(Path.of(args[3]), read(path, partitions));
 		}
 		Runtime.getRuntime().halt(0);
+	}
+
+	// The next start puts that downtime into the log.
+	private static void stopForAnHour(Path directory, int partitions) throws IOException {
+		new ReleasedNode(directory, partitions).close();
+		FileTime stop = FileTime.from(Instant.now().minus(Duration.ofHours(1)));
+		try (Stream<Path> files = Files.walk(directory)) {
+			for (Path file : files.toList()) {
+				Files.setLastModifiedTime(file, stop);
+			}
+		}
 	}
 
 	/**

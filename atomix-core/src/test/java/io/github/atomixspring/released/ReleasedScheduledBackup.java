@@ -42,7 +42,7 @@ public record ReleasedScheduledBackup(Path release) {
 	 * @param args the directory of the release, and a temporary directory
 	 */
 	public static void main(String[] args) throws IOException {
-		ReleasedScheduledBackup kept = new ReleasedScheduledBackup(Path.of(args[0]));
+		ReleasedScheduledBackup kept = new ReleasedScheduledBackup(Path.of(args[0]).toAbsolutePath());
 		Path temporary = Path.of(args[1]);
 		try (ReleasedNode node = kept.startMember(temporary, kept.directory(), Duration.ofDays(1))) {
 			await().atMost(Duration.ofMinutes(1))

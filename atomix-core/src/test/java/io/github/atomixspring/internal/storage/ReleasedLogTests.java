@@ -27,10 +27,16 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.protocol.CacheMessages;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.KeyTypeMessages;
+import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.TaskSurveyMessages;
+import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -87,13 +93,7 @@ class ReleasedLogTests {
 	// The comparison of the states only covers the commands that the kept logs contain.
 	@Test
 	void aKeptLogHasFencedWritesThatWereAppliedAndOneThatWasRefused() throws IOException {
-		Path node = new ReleasedData(ReleasedData.ROOT.resolve("be10f07d/log")).unpack(this.directory);
-		List<Fenced> fenced = log(group(node, 1, 0)).stream()
-			.filter(LogEntryProto::hasStateMachineLogEntry)
-			.map((entry) -> MessageCodec.LOG_ENTRY.decode(entry.getStateMachineLogEntry().getLogData().toByteArray()))
-			.flatMap((entry) -> entry.items().stream())
-			.flatMap((item) -> (item instanceof LogEntry.Batch batch) ? batch.commands().stream() : Stream.empty())
-			.map((sequenced) -> MessageCodec.COMMAND.decode(sequenced.command()))
+		List<Fenced> fenced = commands(items("be10f07d")).stream()
 			.filter(Fenced.class::isInstance)
 			.map(Fenced.class::cast)
 			.toList();
@@ -103,6 +103,35 @@ class ReleasedLogTests {
 			.extracting((value) -> new String(value, StandardCharsets.UTF_8))
 			.anyMatch((value) -> value.startsWith("bob"))
 			.anyMatch((value) -> value.startsWith("stale"));
+	}
+
+	@Test
+	void aKeptLogHasEachCommandOfLevel9() throws IOException {
+		List<LogEntry.Item> items = items("2233761d");
+		assertThat(items).hasAtLeastOneElementOfType(LogEntry.Downtime.class);
+		List<Command> commands = commands(items);
+		assertThat(commands).<Class<?>>map(Command::getClass)
+			.contains(KeyTypeMessages.Note.class, CacheMessages.Write.class, TopicMessages.Will.class,
+					LockMessages.AcquireNext.class, TaskSurveyMessages.RetryDead.class,
+					TaskSurveyMessages.DeleteDead.class, TaskSurveyMessages.Forget.class, Command.Limit.class);
+		assertThat(commands).anyMatch((command) -> command instanceof Fenced fenced
+				&& fenced.guards().stream().anyMatch((guard) -> guard.primitive().name().startsWith("invoices")));
+	}
+
+	private List<LogEntry.Item> items(String release) throws IOException {
+		Path node = new ReleasedData(ReleasedData.ROOT.resolve(release).resolve("log")).unpack(this.directory);
+		return log(group(node, 1, 0)).stream()
+			.filter(LogEntryProto::hasStateMachineLogEntry)
+			.map((entry) -> MessageCodec.LOG_ENTRY.decode(entry.getStateMachineLogEntry().getLogData().toByteArray()))
+			.flatMap((entry) -> entry.items().stream())
+			.toList();
+	}
+
+	private static List<Command> commands(List<LogEntry.Item> items) {
+		return items.stream()
+			.flatMap((item) -> (item instanceof LogEntry.Batch batch) ? batch.commands().stream() : Stream.empty())
+			.map((sequenced) -> MessageCodec.COMMAND.decode(sequenced.command()))
+			.toList();
 	}
 
 	private static Path group(Path node, int partitions, int partition) {
