@@ -86,7 +86,7 @@ class ReleasedCachesTests {
 
 	@ParameterizedTest
 	@MethodSource("backupsWithDigests")
-	void valuesAreOnlyHitsIfTheCacheHasTheOnlyCopy(Path backup) {
+	void valuesWithoutAFingerprintAreOnlyHitsIfTheCacheHasTheOnlyCopy(Path backup) {
 		restore(backup);
 		CacheManager onlyCopy = ReleasedCachedValues.builder(this.node)
 			.keepOnRollback(ReleasedCachedValues.VALUES.keySet())
@@ -94,7 +94,8 @@ class ReleasedCachesTests {
 		CacheManager manager = ReleasedCachedValues.manager(this.node);
 		ReleasedCachedValues.VALUES.forEach((name, value) -> {
 			assertThat(onlyCopy.getCache(name).get(ReleasedCachedValues.KEY, Object.class)).as(name).isEqualTo(value);
-			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY)).as(name).isNull();
+			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY, Object.class)).as(name)
+				.isEqualTo(backup.getParent().endsWith("2233761d") ? value : null);
 		});
 	}
 

@@ -76,7 +76,9 @@ class ReleasedWorkTests {
 				release.resolve(ReleasedWork.OUTBOX).toAbsolutePath().toString());
 		jdbc.execute("DROP TABLE GUARD");
 		// No delay counts the years since the release.
-		assertThat(jdbc.update("UPDATE ATOMIX_OUTBOX SET WRITTEN_AT = ?", System.currentTimeMillis())).isEqualTo(10);
+		// 2233761d writes no row for a submitIfAbsent whose key is taken.
+		assertThat(jdbc.update("UPDATE ATOMIX_OUTBOX SET WRITTEN_AT = ?", System.currentTimeMillis()))
+			.isEqualTo(release.endsWith("2233761d") ? 9 : 10);
 		ClusterJobs jobs = this.application.start(AFTER_BACKOFF);
 		await().until(() -> jdbc.queryForList("SELECT SEQ FROM ATOMIX_OUTBOX").isEmpty());
 		assertThat(tasks(TaskState.PENDING)).extracting(TaskInfo::payload)

@@ -73,6 +73,7 @@ public final class ReleasedCompletions {
 	 */
 	public static void main(String[] args) throws IOException {
 		Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
+		System.setProperty("atomix.cluster.single", "true");
 		Path directory = Files.createDirectories(Path.of(args[0]));
 		String url = WorkApplication.h2() + ";DB_CLOSE_DELAY=-1";
 		try (WorkApplication application = new WorkApplication(url, false).start(List.of(Ledger.class))) {
@@ -87,9 +88,9 @@ public final class ReleasedCompletions {
 				jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - ?", Duration.ofDays(8).toSeconds());
 				startFromBackup(application, directory);
 				runOnly(application, 1);
-				// The cleanup begins after a minute, and also leaves reservations.
+				// The cleanup begins after a minute, and also leaves other rows.
 				await().atMost(Duration.ofMinutes(2))
-					.until(() -> jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME NOT LIKE 'oldest:%'")
+					.until(() -> jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME REGEXP '^(done|horizon):'")
 						.size() == rows);
 				keepRecords(application, directory);
 			}

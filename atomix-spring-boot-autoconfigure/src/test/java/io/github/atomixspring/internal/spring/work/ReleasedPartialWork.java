@@ -48,6 +48,7 @@ public final class ReleasedPartialWork {
 	 */
 	public static void main(String[] args) throws IOException {
 		Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
+		System.setProperty("atomix.cluster.single", "true");
 		Path directory = Files.createDirectories(Path.of(args[0], DIRECTORY));
 		try (WorkApplication application = new WorkApplication(WorkApplication.h2(), false)
 			.start(List.of(FailingLedger.class))) {
