@@ -85,6 +85,7 @@ final class TaskAttempt<T> {
 		ExactlyOnce.Source records = setup.limits().records();
 		CompletionRecord record = (records != null) ? records.record(task.id(), task.fencingToken()) : null;
 		this.scope = new WorkScope(this.fence.grant(setup), this::openScope, record);
+		this.scope.markRepeatable();
 		task.runIn(this.scope, record != null);
 		// A lost instance may still lock the rows of a task that was delivered before.
 		if (task.deliveryCount() > 1 || settler.isLastAttempt(task)) {

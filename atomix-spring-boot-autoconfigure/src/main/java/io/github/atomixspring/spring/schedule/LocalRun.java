@@ -91,6 +91,9 @@ final class LocalRun implements JobRun, WriteGuard.Source {
 		this.scope = new WorkScope(
 				new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true, guard()),
 				() -> CurrentRun.bind(this), record);
+		if (job.settings().retries().pauseAfter(1) != null) {
+			this.scope.markRepeatable();
+		}
 	}
 
 	void execute() {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -178,9 +179,11 @@ public final class AdvisedMethod {
 		if (call.isSkipped()) {
 			this.detached = true;
 		}
+		Invoker target = (Libraries.TRANSACTIONS && call.isRepeatable())
+				? () -> RetryRollback.around(invocation, invocation::proceed) : invocation::proceed;
 		// The target can be a proxy too, as that of a scoped bean.
-		return watch(invocation.getThis()) ? call.passToProxy(invocation::proceed)
-				: proceed(() -> call.runMethod(invocation::proceed), call.beginRun());
+		return watch(invocation.getThis()) ? call.passToProxy(target)
+				: proceed(() -> call.runMethod(target), call.beginRun());
 	}
 
 	private static @Nullable Object proceed(Invoker invoker, CompletableFuture<@Nullable Object> end) throws Throwable {

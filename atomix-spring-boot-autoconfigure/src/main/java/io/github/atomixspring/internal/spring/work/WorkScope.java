@@ -101,6 +101,8 @@ public final class WorkScope {
 
 	private volatile boolean lastAttempt;
 
+	private volatile boolean repeatable;
+
 	public WorkScope(Grant grant) {
 		this(grant, () -> null, null);
 	}
@@ -379,6 +381,17 @@ public final class WorkScope {
 		return this.rowProbe != null;
 	}
 
+	/**
+	 * Notes that a failure of the work can lead to another attempt.
+	 */
+	public void markRepeatable() {
+		this.repeatable = true;
+	}
+
+	public boolean isRepeatable() {
+		return this.repeatable;
+	}
+
 	public Grant grant() {
 		return this.grant;
 	}
@@ -448,12 +461,6 @@ public final class WorkScope {
 			return new Conclusion(attempted ? Kind.FAILED : Kind.SKIPPED, (failure != null) ? failure
 					: new IllegalStateException("The transaction of a method with exactlyOnce has not committed"));
 		}
-		if (this.hasWritten && failure instanceof Exception && !(failure instanceof RuntimeException)) {
-			logger.warn("The work under the " + this.grant + " has failed with " + failure.getClass().getName()
-					+ ", but a transaction of it has committed, and a retry adds to that. @Transactional commits after a "
-					+ "checked exception. Set rollbackFor = Exception.class, or exactlyOnce = true");
-		}
-
 		return new Conclusion((failure != null) ? Kind.FAILED : Kind.DONE, failure);
 	}
 

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.spring.work;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -30,12 +29,9 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -127,18 +123,6 @@ class GivenUpWorkTests {
 		});
 		assertThat(conclusion.failure()).hasMessageContaining("rolled back");
 		assertThat(entries()).isEmpty();
-	}
-
-	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void failureThatHasCommittedIsReported(CapturedOutput output) {
-		Throwable failure = catchThrowable(() -> this.scope.run(() -> this.scope.runMethod(() -> {
-			write("debit", Thread::onSpinWait);
-			throw new IOException("The credit has failed");
-		})));
-		assertThat(this.scope.conclude(failure).kind()).isEqualTo(Kind.FAILED);
-
-		assertThat(output).contains("'report'", "rollbackFor");
 	}
 
 	@Test
