@@ -110,9 +110,14 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * In a transaction, the key is also taken by an earlier call of that transaction, and
 	 * by a row that waits in the outbox. The call asks the cluster, and fails while that
 	 * is unavailable. If it returns false, nothing is submitted, even if the other task
-	 * ends before your commit. If two transactions overlap, both can get true, and the
-	 * later task is dropped if the key is taken by then. What {@link #inOrder} says about
-	 * the outbox applies here too.
+	 * ends before your commit. What {@link #inOrder} says about the outbox applies here
+	 * too.
+	 * <p>
+	 * If another open transaction has got true for the key, the call waits for its end,
+	 * as with a unique index, and returns false if it has committed. After the operation
+	 * timeout, it throws an {@code UnavailableException}. So let transactions that submit
+	 * several keys do that in the same order. Later asynchronous calls can overtake one
+	 * that waits.
 	 * @param options when and how to submit it, {@linkplain TaskOptions#withKey with a
 	 * key}
 	 * @return false if the task was not submitted because its key is taken

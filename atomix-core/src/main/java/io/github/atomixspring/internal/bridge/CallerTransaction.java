@@ -16,10 +16,15 @@
 
 package io.github.atomixspring.internal.bridge;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +52,34 @@ public interface CallerTransaction {
 	boolean bindsCalls();
 
 	/**
-	 * Returns what the calls that have not reached the cluster do to a key: those of the
-	 * caller's transaction, or else the rows in the outbox.
-	 * @return whether the last of them adds something, or null if there is none
+	 * Decides whether a key is free for a {@code submitIfAbsent} that
+	 * {@linkplain #writesRow writes a row}. If it is, other such calls wait until the
+	 * caller's transaction has ended.
+	 * @param stored asks whether the cluster has a task with the key
 	 */
-	@Nullable Boolean isAddedByWaitingCall(String destination, String key);
+	boolean claimKey(String queue, String key, BooleanSupplier stored);
+
+	/**
+	 * Keeps transactions from {@linkplain #claimKey claiming} a key, while a
+	 * {@code submitIfAbsent} is sent at once. It does not wait for them.
+	 * @return what ends that, or nothing if another caller has the key
+	 */
+	CompletableFuture<Optional<Registration>> shareKey(String queue, String key);
+
+	/**
+	 * Returns whether an open transaction of the calling thread has claimed a key, and
+	 * will submit a task with it. The thread cannot wait for that transaction.
+	 */
+	boolean isTakenByThread(String queue, String key);
+
+	static UnavailableException keyStaysClaimed(String queue, String key, Duration timeout) {
+		return new UnavailableException(
+				"submitIfAbsent on the task queue '" + queue
+						+ "' had no effect, because another transaction has submitted the key '" + key
+						+ "', and has not ended within " + timeout.toMillis()
+						+ " ms. Keep such transactions short, and let them submit several keys in the same order",
+				null);
+	}
 
 	/**
 	 * Puts off a call until the transaction has committed.

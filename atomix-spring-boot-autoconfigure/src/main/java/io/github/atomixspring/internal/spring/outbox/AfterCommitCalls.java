@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,6 +31,8 @@ import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
 import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -221,6 +225,53 @@ public final class AfterCommitCalls implements CallerTransaction {
 	}
 
 	@Override
+	public boolean claimKey(String queue, String key, BooleanSupplier stored) {
+		if (isTakenByThread(queue, key)) {
+			return false;
+		}
+		// A row reaches the cluster before it is deleted, so this order misses none.
+		BooleanSupplier taken = () -> Objects.requireNonNullElseGet(isAddedByWaitingCall(queue, key),
+				stored::getAsBoolean);
+		PendingCalls.Key claimed = new PendingCalls.Key(this, queue, key);
+		KeyClaims claims = claimsFor(claimed);
+		if (claims == null || !isInThreadTransaction()) {
+			return !taken.getAsBoolean();
+		}
+		LockHandle lock = claims.claim(queue, key, taken);
+		if (lock != null) {
+			ThreadTransaction.current().keep(claimed, lock);
+		}
+		return lock != null;
+	}
+
+	@Override
+	public CompletableFuture<Optional<Registration>> shareKey(String queue, String key) {
+		KeyClaims claims = claimsFor(new PendingCalls.Key(this, queue, key));
+		return (claims != null) ? claims.share(queue, key) : CompletableFuture.completedFuture(Optional.of(() -> {
+		}));
+	}
+
+	@Override
+	public boolean isTakenByThread(String queue, String key) {
+		PendingCalls.Key claimed = new PendingCalls.Key(this, queue, key);
+		ThreadTransaction owner = (Libraries.TRANSACTIONS) ? ThreadTransaction.withClaim(claimed) : null;
+		return owner != null && Boolean.TRUE.equals(owner.calls().adds(claimed));
+	}
+
+	/**
+	 * Returns null if a key needs no claim, because there are no rows, or because the
+	 * calling thread already has it.
+	 */
+	private @Nullable KeyClaims claimsFor(PendingCalls.Key key) {
+		Outbox outbox = (this.outboxes != null) ? this.outboxes.obtain() : null;
+		return (outbox != null && ThreadTransaction.withClaim(key) == null) ? outbox.keyClaims() : null;
+	}
+
+	/**
+	 * Returns what the calls that have not reached the cluster do to a key: those of the
+	 * caller's transaction, or else the rows in the outbox.
+	 * @return whether the last of them adds something, or null if there is none
+	 */
 	public @Nullable Boolean isAddedByWaitingCall(String destination, String key) {
 		Boolean own = isInThreadTransaction()
 				? ThreadTransaction.current().calls().adds(new PendingCalls.Key(this, destination, key)) : null;

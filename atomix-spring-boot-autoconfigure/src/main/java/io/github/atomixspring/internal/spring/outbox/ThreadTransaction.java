@@ -18,8 +18,11 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -39,6 +42,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 	private final PendingCalls calls = new PendingCalls();
 
 	private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
+
+	private final Map<PendingCalls.Key, LockHandle> claims = new ConcurrentHashMap<>();
 
 	private boolean suspended;
 
@@ -93,6 +98,24 @@ final class ThreadTransaction implements TransactionSynchronization {
 		return Boolean.TRUE.equals(last);
 	}
 
+	/**
+	 * Returns the transaction of the calling thread that has claimed a key, or null.
+	 */
+	static @Nullable ThreadTransaction withClaim(PendingCalls.Key key) {
+		ThreadTransaction open = innermost.get();
+		while (open != null && !open.claims.containsKey(key)) {
+			open = open.outer;
+		}
+		return open;
+	}
+
+	/**
+	 * Keeps the {@linkplain KeyClaims claim of a key} until this transaction has ended.
+	 */
+	void keep(PendingCalls.Key key, LockHandle claim) {
+		this.claims.put(key, claim);
+	}
+
 	PendingCalls calls() {
 		return this.calls;
 	}
@@ -139,6 +162,15 @@ final class ThreadTransaction implements TransactionSynchronization {
 	@Override
 	public void beforeCommit(boolean readOnly) {
 		this.calls.deleteDropped();
+		this.claims.forEach((key, claim) -> {
+			if (!claim.isHeld()) {
+				throw new UnavailableException(
+						"The transaction is rolled back, because this instance has lost contact "
+								+ "with the cluster since its submitIfAbsent, and another one may have taken the key '"
+								+ key.key() + "' in the task queue '" + key.destination() + "'. Repeat the transaction",
+						null);
+			}
+		});
 	}
 
 	// Not after the commit, within which Hibernate already calls its post-commit
@@ -177,6 +209,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 		}
 		finally {
 			this.committedCalls = 0;
+			this.claims.values().forEach(LockHandle::unlock);
+			this.claims.clear();
 			this.calls.complete(committed).forEach(ThreadTransaction::drop);
 		}
 	}
