@@ -19,6 +19,8 @@ package io.github.atomixspring.codec;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SequencedCollection;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,17 +36,20 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 
 /**
- * Brings back a set whose declared type, such as {@code Collection}, Jackson reads as a
- * list. The {@link PreciseForm} wraps it: {@code {"set":[1,2]}}. Outside of a property,
- * the declared type is the attribute {@code JavaType.class}.
+ * Brings back a set or a priority queue whose declared type, such as {@code Collection},
+ * Jackson reads as a list. The {@link PreciseForm} wraps it: {@code {"set":[1,2]}}.
+ * Outside of a property, the declared type is the attribute {@code JavaType.class}.
  */
 final class CollectionKinds extends DelegatingDeserializer {
 
 	private static final String SET = "set";
 
-	private static final Map<String, Class<?>> KINDS = Map.of(SET, Set.class);
+	private static final String PRIORITY_QUEUE = "priorityQueue";
 
-	private static final Set<Class<?>> VAGUE = Set.of(Iterable.class, Collection.class, SequencedCollection.class);
+	private static final Map<String, Class<?>> KINDS = Map.of(SET, Set.class, PRIORITY_QUEUE, PriorityQueue.class);
+
+	private static final Set<Class<?>> VAGUE = Set.of(Iterable.class, Collection.class, SequencedCollection.class,
+			Queue.class);
 
 	private final JavaType type;
 
@@ -63,7 +68,8 @@ final class CollectionKinds extends DelegatingDeserializer {
 		if (!isVague(property, context)) {
 			return null;
 		}
-		return (container instanceof Set) ? SET : null;
+		return (container instanceof Set) ? SET
+				: (Comparators.isPriorityQueue(container) && Comparators.of(container) == null) ? PRIORITY_QUEUE : null;
 	}
 
 	private static boolean isVague(@Nullable BeanProperty property, DatabindContext context) {

@@ -85,6 +85,12 @@ class ReleasedValuesTests {
 	@ParameterizedTest
 	@MethodSource(VALUES + "lossy")
 	void lostComparatorIsRefused(Key value) {
+		if (value.value() instanceof ReleasedValues.Work work) {
+			// A priority queue in the natural order has no comparator to lose.
+			assertThat(StoredValues.readBack(work).tasks()).isInstanceOf(work.tasks().getClass())
+				.containsExactlyInAnyOrderElementsOf(work.tasks());
+			return;
+		}
 		StoredValues.assertRefused(value.value(), "comparator");
 	}
 
