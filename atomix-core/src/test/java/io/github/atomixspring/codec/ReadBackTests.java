@@ -198,6 +198,11 @@ class ReadBackTests {
 	}
 
 	@Test
+	void monitorThatLombokGeneratesIsLeftOut() {
+		assertThat(codec(Guarded.class).encode(new Guarded())).asString().isEqualTo("{\"text\":\"a\"}");
+	}
+
+	@Test
 	void entityWhoseGetterReplacesNullIsStillCached() {
 		Codec<Note> cache = codec(Note.class).forCaches();
 		assertThat(cache.decode(cache.encode(new Note())).getText()).isEmpty();
@@ -410,6 +415,14 @@ class ReadBackTests {
 		public List<String> getTags() {
 			return (this.tags != null) ? this.tags : List.of();
 		}
+
+	}
+
+	static class Guarded {
+
+		private final Object $lock = new Object[0];
+
+		public String text = "a";
 
 	}
 

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -171,6 +172,17 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		@Override
 		public boolean getAsBoolean() {
 			return this.held.getAsBoolean();
+		}
+
+		// Transactions keep their fences in maps, which must not call the application.
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof ApplicationHold that && this.held == that.held;
+		}
+
+		@Override
+		public int hashCode() {
+			return System.identityHashCode(this.held);
 		}
 
 	}

@@ -98,7 +98,7 @@ public final class GuardedMethods<A extends Annotation> {
 	 * @return the guards, direct annotations before composed ones
 	 */
 	public List<GuardedMethod<A>> find(Method method, Class<?> type) {
-		if (ReflectionUtils.isObjectMethod(method) || method.isSynthetic()) {
+		if (ReflectionUtils.isObjectMethod(method) || method.isSynthetic() || KotlinMembers.isOverload(method)) {
 			return List.of();
 		}
 		List<A> annotations = annotations(method);
@@ -149,8 +149,8 @@ public final class GuardedMethods<A extends Annotation> {
 
 	/**
 	 * Returns whether a method with which the annotated type has come by accident is none
-	 * that its annotation means: one that cannot be overridden, or that Spring asks and
-	 * for which there is no answer if it is skipped.
+	 * that its annotation means: one that cannot be overridden, or for which there is no
+	 * answer if it is skipped, because Spring asks it or it reads a Kotlin property.
 	 * @param type the type of the bean
 	 * @param otherwise what happens to a call that is not let through
 	 * @return whether it is called as if there was no annotation
@@ -162,7 +162,8 @@ public final class GuardedMethods<A extends Annotation> {
 				.getSource();
 			return annotated instanceof Class<?> source && !source.isAssignableFrom(method.getDeclaringClass());
 		}
-		return otherwise == Otherwise.SKIP && !hasEmptyValue(method.getReturnType()) && isOfSpring(method);
+		return otherwise == Otherwise.SKIP
+				&& (KotlinMembers.isGetter(method) || (!hasEmptyValue(method.getReturnType()) && isOfSpring(method)));
 	}
 
 	private static boolean isOfSpring(Method method) {

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Array;
+import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -26,11 +27,15 @@ import java.time.ZoneOffset;
 import java.time.chrono.ChronoZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +47,7 @@ import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.expression.TypeConverter;
 import org.springframework.expression.spel.support.StandardTypeConverter;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Prints the values that are part of a name, so that equal things have one text on all
@@ -56,6 +62,8 @@ final class NameValues implements TypeConverter {
 	 */
 	private static final Pattern IDENTITY = Pattern
 		.compile("(?:[.$][A-Z][\\w$]*+;?|\\[[BCDFIJSZ])@[0-9a-f]{1,8}(?![\\w.-])");
+
+	private static final Set<Class<?>> ID_TYPES = Set.of(int.class, Integer.class, long.class, Long.class, UUID.class);
 
 	private final TypeConverter standard = new StandardTypeConverter();
 
@@ -179,7 +187,19 @@ final class NameValues implements TypeConverter {
 	static boolean hasText(Class<?> type) {
 		return TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type)
 				|| ZoneId.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type)
-				|| Date.class.isAssignableFrom(type) || hasConverter(type);
+				|| Date.class.isAssignableFrom(type) || hasConverter(type) || isTypedId(type);
+	}
+
+	// Spring has a converter for the typed ID around a string, but not for these.
+	private static boolean isTypedId(Class<?> type) {
+		if (!Modifier.isFinal(type.getModifiers()) || !hasOwnText(type)) {
+			return false;
+		}
+		List<Class<?>> content = new ArrayList<>();
+		ReflectionUtils.doWithFields(type, (field) -> content.add(field.getType()),
+				(field) -> !Modifier.isStatic(field.getModifiers()));
+		return (content.size() == 1 && ID_TYPES.contains(content.getFirst()))
+				|| type.getName().equals("kotlin.uuid.Uuid");
 	}
 
 	/**

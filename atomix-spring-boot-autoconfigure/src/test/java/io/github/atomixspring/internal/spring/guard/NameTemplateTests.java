@@ -189,6 +189,7 @@ class NameTemplateTests {
 				entry(ZoneId.of("Asia/Tokyo"), "Asia/Tokyo"), entry(Locale.US, "en_US"), entry(Optional.of(7), "7"),
 				entry(java.sql.Date.valueOf(day), "2027-01-31"), entry(Time.valueOf(LocalTime.NOON), "12:00:00"),
 				entry(URI.create("urn:a"), "urn:a"), entry(new byte[] { 1, 2 }, "1,2"),
+				entry(new OrderId(7), "OrderId[value=7]"),
 				entry(new Sku("ann.Lee@cafe.com"), "Sku[code=ann.Lee@cafe.com]"));
 		NameTemplate name = parseReport(template);
 		texts.forEach((value, text) -> assertThat(evaluate(name, value)).containsExactly("n-" + text));
@@ -350,6 +351,9 @@ class NameTemplateTests {
 	}
 
 	public record Key(Object value) {
+	}
+
+	record OrderId(long value) {
 	}
 
 	public record Sku(String code) {
