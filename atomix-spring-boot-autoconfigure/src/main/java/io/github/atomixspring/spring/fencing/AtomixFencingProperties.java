@@ -72,9 +72,8 @@ public class AtomixFencingProperties {
 	private List<String> transactionManagers = new ArrayList<>();
 
 	/**
-	 * Time after which the row of an unused lock or a completion record of exactlyOnce is
-	 * deleted, at least one hour. Zero keeps all rows. The row of a task is deleted after
-	 * one hour.
+	 * Time after which a completion record of exactlyOnce is deleted, at least one hour.
+	 * The rows of locks and tasks are deleted after one hour. Zero keeps all rows.
 	 */
 	private Duration retention = Duration.ofDays(7);
 

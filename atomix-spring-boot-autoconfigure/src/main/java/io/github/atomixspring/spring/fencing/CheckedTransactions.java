@@ -48,6 +48,16 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 	}
 
 	/**
+	 * Notes that the fence has begun the transaction that the thread is beginning.
+	 */
+	static void begunEarly(DefaultTransactionStatus status, EarlyBegin begin) {
+		Check check = current.get();
+		if (check != null && check.status == status) {
+			check.earlyBegin = begin;
+		}
+	}
+
+	/**
 	 * Returns whether a fence that joins now is checked at the commit of a transaction.
 	 */
 	static boolean checksJoined(DefaultTransactionStatus status) {
@@ -75,6 +85,10 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 		private final DefaultTransactionStatus status;
 
 		private final List<Fence> fences;
+
+		private @Nullable EarlyBegin earlyBegin;
+
+		private boolean committing;
 
 		private boolean passed;
 
@@ -111,6 +125,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 
 		@Override
 		public void beforeCommit() {
+			this.committing = true;
 			if (!this.fences.isEmpty()) {
 				this.fences.forEach(Fence::ensureHeld);
 				// JPA sends its updates during the commit, which can take long.
@@ -135,6 +150,9 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 			if (loss != null) {
 				loss.addSuppressed(failure);
 				throw loss;
+			}
+			if (this.earlyBegin != null && (failure != null || this.committing)) {
+				this.earlyBegin.explain(failure);
 			}
 		}
 

@@ -72,7 +72,9 @@ import org.springframework.util.Assert;
 public record Fence(String kind, String name, long token, BooleanSupplier held) {
 
 	/**
-	 * The kind for locks. Their rows are deleted when they are no longer used.
+	 * The kind for locks. The row of such a fence that you bind is deleted when it has
+	 * not been written for {@code atomix.fencing.retention}. A token of the cluster that
+	 * you pass on is rejected if its lock is released, and its row may have been deleted.
 	 */
 	public static final String LOCK = Hold.LOCK;
 

@@ -262,11 +262,15 @@ public final class FenceDatabase {
 		SQLException failure = attempt(connection,
 				"SELECT " + TransactionMarks.SHARED + key + ", " + TransactionMarks.EXCLUSIVE + key);
 		if (failure != null) {
-			if (!SqlDialect.isAccessRuleViolation(failure) && !"0A000".equals(failure.getSQLState())) {
+			if (!isUnavailableFeature(failure)) {
 				throw failure;
 			}
 			doWithoutAdvisoryLocks(SqlFailures.describe(failure));
 		}
+	}
+
+	static boolean isUnavailableFeature(SQLException failure) {
+		return SqlDialect.isAccessRuleViolation(failure) || "0A000".equals(failure.getSQLState());
 	}
 
 	// The rows alone keep former holders out.
@@ -477,7 +481,7 @@ public final class FenceDatabase {
 		}
 	}
 
-	private static void rollBack(Connection connection) throws SQLException {
+	static void rollBack(Connection connection) throws SQLException {
 		if (!connection.getAutoCommit()) {
 			connection.rollback();
 		}

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of the fence table whose names have one prefix. The cleanup reads each of them
@@ -85,10 +86,52 @@ final class FenceRange {
 	}
 
 	/**
+	 * Like {@link #delete}, and first reports the greatest token of each batch.
+	 */
+	long delete(Connection connection, String obsolete, SqlFunction<Long, Long> before) throws SQLException {
+		return scanPages(connection, obsolete, before, obsolete).deleted();
+	}
+
+	/**
+	 * Like {@link #delete}, for PostgreSQL, which can delete a row without looking it up
+	 * again. That suits a range of which much is obsolete.
+	 * @param note the row that gets the greatest deleted token
+	 */
+	long deleteInPassing(Connection connection, String obsolete, String note) throws SQLException {
+		FenceDialect dialect = this.database.dialect();
+		String sql = """
+				WITH P AS (SELECT CTID AS PLACE, NAME, (%2$s) AS OBSOLETE FROM %1$s WHERE NAME > ? AND NAME < ?
+				ORDER BY NAME LIMIT %3$s), GONE AS (DELETE FROM %1$s WHERE CTID = ANY (ARRAY(SELECT CTID FROM %1$s
+				WHERE CTID = ANY (ARRAY(SELECT PLACE FROM P WHERE OBSOLETE)) AND %2$s FOR UPDATE SKIP LOCKED))
+				AND %2$s RETURNING TOKEN), NOTED AS (INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT)
+				SELECT ?, MAX(TOKEN), %4$s FROM GONE HAVING COUNT(*) > 0 %5$s)
+				SELECT COUNT(*), MAX(NAME), (SELECT COUNT(*) FROM GONE) FROM P""".formatted(
+				this.database.nameFor(connection),
+				obsolete + " AND LEFT(NAME, " + this.prefix.length() + ") = '" + this.prefix + "'",
+				dialect.pageLimit(ROWS_PER_QUERY), dialect.epochSeconds(), FenceDialect.KEEP_GREATER);
+
+		long deleted = 0;
+		Page page = new Page(ROWS_PER_QUERY, this.prefix, 0);
+		while (page.rows() == ROWS_PER_QUERY && !Thread.currentThread().isInterrupted()) {
+			page = query(connection, sql, List.of(page.lastName(), this.end, note),
+					(row) -> new Page(row.getInt(1), row.getString(2), row.getLong(3)))
+				.getFirst();
+			FenceDatabase.commit(connection);
+			deleted += page.deleted();
+		}
+		return deleted;
+	}
+
+	/**
 	 * Like {@link #delete}, and finds the greatest token that meets each of some
 	 * conditions.
 	 */
 	Scan scan(Connection connection, String obsolete, String... conditions) throws SQLException {
+		return scanPages(connection, obsolete, null, conditions);
+	}
+
+	private Scan scanPages(Connection connection, String obsolete, @Nullable SqlFunction<Long, Long> before,
+			String... conditions) throws SQLException {
 		String table = this.database.nameFor(connection);
 		String sql = selectPage(table, obsolete, conditions);
 		long[] maxTokens = new long[conditions.length];
@@ -101,8 +144,11 @@ final class FenceRange {
 				}
 				return new Group(row.getInt(1), row.getString(2), row.getString(3) != null);
 			});
-			FenceDatabase.commit(connection);
 			List<String> names = page.stream().filter(Group::obsolete).map(Group::lastName).toList();
+			if (before != null && !names.isEmpty()) {
+				before.apply(maxTokens[0]);
+			}
+			FenceDatabase.commit(connection);
 			for (int i = 0; i < names.size() && !Thread.currentThread().isInterrupted(); i += ROWS_PER_DELETION) {
 				deleted += deleteUnlessLocked(connection, table,
 						names.subList(i, Math.min(names.size(), i + ROWS_PER_DELETION)), obsolete);
@@ -129,9 +175,7 @@ final class FenceRange {
 	private long deleteUnlessLocked(Connection connection, String table, List<String> rows, String condition)
 			throws SQLException {
 		FenceDialect dialect = this.database.dialect();
-		boolean autoCommit = connection.getAutoCommit();
-		connection.setAutoCommit(false);
-		try {
+		return FenceDatabase.inTransaction(connection, (same) -> {
 			List<String> free = query(connection, "SELECT NAME FROM " + table + dialect.whereNameIn(rows) + " AND "
 					+ condition + dialect.skipLocked(), rows, (row) -> row.getString(1));
 			int step = dialect.rowsPerDelete(free.size());
@@ -140,16 +184,8 @@ final class FenceRange {
 				this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
 						"DELETE FROM " + table + dialect.whereNameIn(part), part.toArray());
 			}
-			connection.commit();
 			return free.size();
-		}
-		catch (SQLException ex) {
-			connection.rollback();
-			throw ex;
-		}
-		finally {
-			connection.setAutoCommit(autoCommit);
-		}
+		});
 	}
 
 	private <T> List<T> query(Connection connection, String sql, List<String> values, SqlFunction<ResultSet, T> mapper)
@@ -164,6 +200,9 @@ final class FenceRange {
 	 * @param maxTokens the greatest token for each condition, or zero if no row meets it
 	 */
 	record Scan(long deleted, long[] maxTokens) {
+	}
+
+	private record Page(int rows, String lastName, long deleted) {
 	}
 
 	/**

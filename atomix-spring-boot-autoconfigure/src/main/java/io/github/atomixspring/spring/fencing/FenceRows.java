@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.fencing;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +49,18 @@ final class FenceRows {
 
 	private final PostgresRows postgres;
 
+	/** By how much a row that is kept longer is dated ahead. */
+	private volatile long extraSeconds;
+
 	FenceRows(FenceDatabase database, LeaderTerms terms, Supplier<String> loneCluster) {
 		this.database = database;
 		this.terms = terms;
 		this.loneCluster = loneCluster;
 		this.postgres = new PostgresRows(database);
+	}
+
+	void setRetention(Duration retention) {
+		this.extraSeconds = Math.max(0, retention.minus(FenceCleanup.LIFETIME).toSeconds());
 	}
 
 	Row rowOf(Fence fence) {
@@ -117,7 +125,8 @@ final class FenceRows {
 
 	private Map<String, Stored> raise(Connection connection, TransactionMarks marks, RowWaits.Patience patience,
 			List<Row> rows) throws SQLException {
-		String writtenAt = this.database.dialect().epochSeconds();
+		String writtenAt = this.database.dialect().epochSeconds()
+				+ (rows.stream().anyMatch(Row::isKeptLonger) ? " + " + this.extraSeconds : "");
 		if (this.database.dialect() == FenceDialect.POSTGRESQL) {
 			return this.postgres.take(connection, marks, patience, rows, writtenAt);
 		}
@@ -141,7 +150,7 @@ final class FenceRows {
 			do {
 				raised = this.database.execute(connection, timeout, raise, row.key(), fence.token());
 			}
-			while (raised == 0 && !insert(connection, timeout, row.key(), fence));
+			while (raised == 0 && (!insert(connection, timeout, row.key(), fence) || row.isKeptLonger()));
 		}
 		else {
 			// Two that share a row would deadlock if they then had to raise it.
@@ -189,6 +198,16 @@ final class FenceRows {
 	 * @param key the value of its column {@code NAME}
 	 */
 	record Row(Fence fence, String key, Claim claim) {
+
+		/**
+		 * Returns whether it is among the rows of locks, and stays for the retention. The
+		 * cluster cannot vouch for the tokens of the application, and the transactions of
+		 * a leader would wait for the one that creates its row again.
+		 */
+		boolean isKeptLonger() {
+			return this.key.startsWith(Fence.LOCK + ":") && (this.fence.isFromApplication() || this.fence.isElection());
+		}
+
 	}
 
 	/**

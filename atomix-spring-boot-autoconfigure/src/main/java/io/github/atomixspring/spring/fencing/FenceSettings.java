@@ -120,7 +120,7 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 		Duration retention = this.properties.getRetention();
 		if (!retention.isZero() && retention.compareTo(MIN_RETENTION) < 0) {
 			throw new InvalidConfigurationException("atomix.fencing.retention", retention, "it is less than an hour",
-					"Use a duration that is longer than any pause of a process, such as 7d, or 0 to keep all rows");
+					"Use a longer duration, such as 7d, or 0 to keep all rows");
 		}
 		return retention;
 	}

@@ -28,7 +28,9 @@ import javax.sql.DataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.internal.jdbc.MissingKeyException;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jdbc.ManagedDataSource;
 import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
@@ -45,6 +47,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Fences transaction managers as they are created, and looks after their tables once the
@@ -55,8 +58,6 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 	private static final Log logger = LogFactory.getLog(FencedManagers.class);
 
 	private static final String PREFIX = "atomix.fencing.";
-
-	private static final Duration INTERVAL = Duration.ofHours(1);
 
 	private static final Duration FOREIGN_TOKENS_INTERVAL = Duration.ofSeconds(10);
 
@@ -88,6 +89,8 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		if (manager != null && dataSource != null) {
 			FenceTable table = settings().open(dataSource, FenceTable::new);
 			table.database().setRegistryRoute(() -> settings().registryRoute());
+			table.rows().setRetention(this.properties.get().getRetention());
+			table.confirmHoldsWith(SingletonSupplier.ofNullable(this::node)::get);
 			table.setRequired(() -> needsTable(name));
 			table.setLoneCluster(() -> settings().loneCluster());
 			table.fence(manager, this.foreignTokens.get());
@@ -114,6 +117,10 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		return primary == this.beans.getBean(manager);
 	}
 
+	private @Nullable Atomix node() {
+		return this.beans.getBeanProvider(Atomix.class).getIfUnique();
+	}
+
 	private FenceSettings settings() {
 		return new FenceSettings(this.properties.get(), this.beans);
 	}
@@ -130,13 +137,13 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 			return;
 		}
 		this.dataSources.forEach(this::prepare);
-		Atomix node = this.beans.getBeanProvider(Atomix.class).getIfUnique();
+		Atomix node = node();
 		EventLoop loop = ((node != null) ? Schedulers.of(node) : Schedulers.fallback()).newEventLoop("atomix-fencing");
 		this.cleaner = loop;
 		loop.repeat(FOREIGN_TOKENS_INTERVAL.toNanos(), this.foreignTokens.get()::checkAgain);
 		if (!retention.isZero()) {
 			loop.schedule(FIRST_CLEANUP_DELAY.toNanos(),
-					() -> loop.repeat(INTERVAL.toNanos(), () -> deleteUnused(retention)));
+					() -> loop.repeat(FenceCleanup.LIFETIME.toNanos(), this::deleteUnused));
 		}
 	}
 
@@ -184,10 +191,14 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		return failure;
 	}
 
-	private void deleteUnused(Duration retention) {
+	void deleteUnused() {
+		// Instances of earlier releases rely on the rows of locks alone.
+		Duration retention = (node() instanceof Atomix node && node.session() instanceof SchedulerProvider cluster
+				&& cluster.featureLevel() >= FeatureLevel.CONFIRMED_HOLDS) ? FenceCleanup.LIFETIME
+						: settings().retention();
 		this.tables.forEach((manager, table) -> {
 			try {
-				if (table.isInUse()) {
+				if (table.isInUse() && table.cleanup().takeTurn()) {
 					table.deleteUnused(retention);
 				}
 			}

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.TransactionLocks;
@@ -110,6 +111,10 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 				&& LockedEntities.mayHaveEntitiesInTransaction()) ? snapshot() : null;
 		boolean empty = snapshot != null && snapshot.isTransactionEmpty();
 		transaction.begin();
+		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder) {
+			CheckedTransactions.begunEarly(status,
+					new EarlyBegin(fences.getLast(), holder.getConnection(), Schedulers.fallback().nanoTime()));
+		}
 		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
 		if (snapshot == null || !empty || !transaction.hasRows()) {
 			refresh.getAsBoolean();
@@ -190,6 +195,9 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			for (FenceRows.Row row : rows) {
 				FenceRows.Stored stored = tokens.getOrDefault(row.key(), new FenceRows.Stored(row.fence().token(), 0));
 				long token = Math.max(row.fence().token(), stored.token());
+				if (stored.isNew() && token == row.fence().token()) {
+					this.table.confirm(holder().getConnection(), row.fence(), stored.clock());
+				}
 				if (this.foreignTokens != null && token == row.fence().token()) {
 					this.foreignTokens.accepted(this.table, row.fence());
 				}

@@ -467,6 +467,35 @@ class FenceTableTests {
 	}
 
 	@Test
+	void oneInstanceAnHourCleansUpAndNotesTheGreatestToken() throws SQLException {
+		FenceCleanup other = new FenceTable(this.pool, "ATOMIX_FENCE", "other", () -> false).cleanup();
+		assertThat(this.table.cleanup().takeTurn()).isTrue();
+		assertThat(other.takeTurn()).isFalse();
+		under("a", 7, () -> inNewTransaction(this::increment));
+		under("b", 5, () -> inNewTransaction(this::increment));
+		this.jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - 3700");
+		under("c", 9, () -> inNewTransaction(this::increment));
+		assertThat(other.takeTurn()).isTrue();
+		assertThat(this.table.cleanup().takeTurn()).isFalse();
+		assertThat(other.deleteUnused(Fence.LOCK, FenceCleanup.LIFETIME)).isEqualTo(2);
+		try (Connection connection = this.pool.getConnection()) {
+			assertThat(other.greatestDeleted(connection)).isEqualTo(7);
+		}
+	}
+
+	@Test
+	void rowOfAFenceOfTheApplicationStaysForTheRetention() {
+		this.table.rows().setRetention(Duration.ofDays(7));
+		try (Registration own = new Fence(Fence.LOCK, "own", 2, () -> true).bind()) {
+			inNewTransaction(this::increment);
+		}
+		this.jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - 6 * 86400");
+		assertThat(this.table.deleteUnused(FenceCleanup.LIFETIME)).isZero();
+		this.jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - 86500");
+		assertThat(this.table.deleteUnused(FenceCleanup.LIFETIME)).isOne();
+	}
+
+	@Test
 	void cleanupDeletesManyRowsAndPassesOverOneThatIsLocked() {
 		under("a", 1, () -> inNewTransaction(this::increment));
 		this.jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = 0");
@@ -506,7 +535,7 @@ class FenceTableTests {
 	}
 
 	private List<String> rows() {
-		return this.jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE", String.class);
+		return this.jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME <> 'cleanup'", String.class);
 	}
 
 	private void inNewTransaction(Runnable work) {

@@ -107,6 +107,10 @@ final class WorkApplication implements AutoCloseable {
 		return this.context.getBean(type);
 	}
 
+	Object bean(String name) {
+		return this.context.getBean(name);
+	}
+
 	AtomixReplica node() {
 		return bean(AtomixReplica.class);
 	}
