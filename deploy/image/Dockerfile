@@ -2,7 +2,8 @@
 #   docker build -f deploy/image/Dockerfile -t atomix-server:0.1.0 .
 FROM eclipse-temurin:25-jre
 
-# The cache only fits the Java and the files that it was recorded with, so it is made here.
+# The cache only fits the Java, the files and the JVM options that it was recorded with, so
+# it is made here. Set options such as another collector above, in JAVA_TOOL_OPTIONS.
 RUN --mount=source=deploy/image/train.sh,target=/build/train.sh \
 	--mount=source=atomix-spring-sample/target/atomix-spring-sample.jar,target=/build/atomix-spring-sample.jar \
 	sh /build/train.sh /build/atomix-spring-sample.jar /opt/atomix \

@@ -2,6 +2,7 @@
 # Unpacks the jar of a Spring Boot application and records the classes of its start in an
 # AOT cache. See docs/production/platforms.md.
 #
+# Put the JVM options of production into JAVA_TOOL_OPTIONS, or Java may ignore the cache.
 # Start it with the same Java: java @DIRECTORY/java.options -jar DIRECTORY/NAME.jar
 set -eu
 

@@ -46,6 +46,7 @@ import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.patch.RatisInternals;
+import io.github.atomixspring.internal.ratis.patch.UnsafeCalls;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.junit.jupiter.api.Test;
@@ -198,7 +199,7 @@ class ArchitectureTests {
 		noClasses().that()
 			.resideInAPackage(INTERNAL + ".ratis..")
 			.and()
-			.doNotBelongToAnyOf(RatisInternals.class)
+			.doNotBelongToAnyOf(RatisInternals.class, UnsafeCalls.class)
 			.should()
 			.callMethodWhere(DescribedPredicate.describe("it opens a field or a method",
 					(call) -> call.getName().equals("setAccessible")))

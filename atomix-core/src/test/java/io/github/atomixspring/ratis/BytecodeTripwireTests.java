@@ -189,6 +189,14 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void callsOfUnsafe() throws IOException {
+		assertThat(MethodDigest.of("thirdparty.com.google.protobuf.UnsafeUtil#getMemoryAccessor",
+				"thirdparty.com.google.protobuf.Android#isOnAndroidDevice",
+				"server.raftlog.segmented.SegmentedRaftLogWorker#close"))
+			.isEqualTo("d936e0e3");
+	}
+
+	@Test
 	void exitOfTheProcess() throws IOException {
 		assertThat(MethodDigest.of("util.ExitUtils$States#<init>")).isEqualTo("160ebbb1");
 	}

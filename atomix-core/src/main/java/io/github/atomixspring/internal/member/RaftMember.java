@@ -44,6 +44,7 @@ import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
+import io.github.atomixspring.internal.ratis.patch.UnsafeCalls;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.HeapProbe;
@@ -67,6 +68,11 @@ import org.jspecify.annotations.Nullable;
 public final class RaftMember implements AutoCloseable {
 
 	private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
+
+	// Ratis is only used through a member, and its libraries decide when they are loaded.
+	static {
+		UnsafeCalls.prevent();
+	}
 
 	private final ServerConfig config;
 

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fields and methods of Ratis that are not public, and that the repairs in this
- * package need. There is no other reflection on Ratis.
+ * package need. Only {@link UnsafeCalls} has other reflection on Ratis.
  */
 public enum RatisInternals {
 
