@@ -140,9 +140,10 @@ public final class AtomixReplica extends AbstractNode {
 	 * its own work has ended. The node keeps working, but all further calls together wait
 	 * for an archive that is down only as long as one call may. If it is the only one of
 	 * its cluster, and its registry has not answered for a second, operations that would
-	 * wait for the registry or the archive fail at once. Has no effect if the node is not
-	 * running, or has no registry. In a Spring application, this is called when the
-	 * context is closed.
+	 * wait for the registry or the archive fail at once. If it still runs after five
+	 * seconds, it hands its vote to a node that stays, and works on without one. Has no
+	 * effect if the node is not running, or has no registry. In a Spring application,
+	 * this is called when the context is closed.
 	 */
 	public void prepareToStop() {
 		expectStop();

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -85,11 +86,50 @@ class ShutdownScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void anApplicationThatHasOutlastedTheDefaultGracePeriodWaitsAsLongAsWithoutPersistence() {
-		List<ServerInstance> old = formWithSpares(loadingFor(35).withArchive());
+		List<ServerInstance> old = formWithSpares(loadingFor(70).withArchive());
 		old.forEach((node) -> node.node.expectStop(node.session::setFailFastReason));
 		this.world.time.runFor(Duration.ofSeconds(31));
 		assertThat(stop(old)).isGreaterThan(Duration.ofSeconds(35));
 		assertRecoversWithoutLoss();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, true", "2, false", "3, true", "3, false", "4, true", "4, false" })
+	void aVoterWhoseApplicationIsSlowToStopGivesItsVoteAwayAndWorksOn(int size, boolean leader) {
+		ServerInstance slow = form(size, Settings.DEFAULTS.withArchive()).stream()
+			.filter((node) -> votes(node) && node.isLeader() == leader)
+			.findFirst()
+			.orElseThrow();
+		slow.node.expectStop(slow.session::setFailFastReason);
+		assertThat(this.world.time.runUntil(() -> !votes(slow), Duration.ofSeconds(10))).isTrue();
+		assertThat(this.world.time.runUntil(() -> votes(slow), GRACE)).isFalse();
+		assertThat(timeRead(slow)).isLessThan(Duration.ofSeconds(1));
+		slow.kill(true);
+		assertRecoversWithoutLoss();
+		assertThat(this.cluster.losses.takeovers()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4 })
+	void ifAllAreSlowToStopEachCanUseTheClusterToItsEnd(int size) {
+		List<ServerInstance> nodes = form(size, Settings.DEFAULTS.withArchive());
+		for (ServerInstance node : nodes) {
+			node.node.expectStop(node.session::setFailFastReason);
+			this.world.time.runFor(Duration.ofSeconds(2));
+		}
+		this.world.time.runFor(Duration.ofSeconds(10));
+		for (ServerInstance node : nodes.reversed()) {
+			assertThat(timeRead(node)).isLessThan(Duration.ofSeconds(1));
+			assertThat(stop(List.of(node))).isLessThan(Duration.ofSeconds(5));
+		}
+		assertThat(this.cluster.losses.takeovers()).isZero();
+	}
+
+	private boolean votes(ServerInstance node) {
+		return this.cluster.servers()
+			.stream()
+			.filter(ServerInstance::isLeader)
+			.allMatch((leader) -> leader.node.voters().stream().anyMatch((voter) -> voter.id().equals(node.name)));
 	}
 
 	private static Settings loadingFor(int seconds) {

@@ -218,10 +218,10 @@ final class GossipPeers {
 	 * Returns whether the other nodes must learn of a change at once.
 	 */
 	private static boolean isNews(Gossip before, Gossip now) {
-		return before.leaving() != now.leaving() || before.connected() != now.connected()
-				|| before.starting() != now.starting() || before.lacksProof() != now.lacksProof()
-				|| before.log().stage() != now.log().stage() || !Objects.equals(before.lead(), now.lead())
-				|| before.loadsArchive() != now.loadsArchive()
+		return before.leaving() != now.leaving() || before.retiring() != now.retiring()
+				|| before.connected() != now.connected() || before.starting() != now.starting()
+				|| before.lacksProof() != now.lacksProof() || before.log().stage() != now.log().stage()
+				|| !Objects.equals(before.lead(), now.lead()) || before.loadsArchive() != now.loadsArchive()
 				|| (before.archiveProblem() == null) != (now.archiveProblem() == null)
 				|| (now.lead() != null && before.revision() != now.revision());
 	}

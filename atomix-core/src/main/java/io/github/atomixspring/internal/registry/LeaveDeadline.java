@@ -28,6 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaveDeadline {
 
+	/**
+	 * How long an application may take to shut down before its node gives its vote away.
+	 * Most have stopped the node by then, but one that waits for an open response may be
+	 * killed before it does.
+	 */
+	static final long USUAL_SHUTDOWN = TimeUnit.SECONDS.toNanos(5);
+
 	private static final long DEFAULT_TIMEOUT = TimeUnit.SECONDS.toNanos(50);
 
 	/**
@@ -66,11 +73,22 @@ final class LeaveDeadline {
 
 	/**
 	 * Notes that the application has begun to shut down, unless that is known.
+	 * @return whether it was not known
 	 */
-	synchronized void announce() {
-		if (this.announcedAt == null) {
-			this.announcedAt = this.clock.getAsLong();
+	synchronized boolean announce() {
+		if (this.announcedAt != null) {
+			return false;
 		}
+		this.announcedAt = this.clock.getAsLong();
+		return true;
+	}
+
+	/**
+	 * Returns whether the application should have stopped the node by now, and has not.
+	 */
+	synchronized boolean isOverdue() {
+		return this.begunAt == null && this.announcedAt != null
+				&& this.clock.getAsLong() - this.announcedAt >= USUAL_SHUTDOWN;
 	}
 
 	/**

@@ -258,8 +258,8 @@ public final class RegistryNode implements AutoCloseable {
 		nodes.add(self);
 		int voters = 0;
 		for (Gossip node : nodes) {
-			if (node.leaving() || node.lacksProof() || !node.connected() || node.revision() > record.revision()
-					|| !node.log().isOpenIn(record.group())) {
+			if (node.leaving() || node.retiring() || node.lacksProof() || !node.connected()
+					|| node.revision() > record.revision() || !node.log().isOpenIn(record.group())) {
 				return false;
 			}
 			voters += (record.names(node.peer().id())) ? 1 : 0;
@@ -298,7 +298,7 @@ public final class RegistryNode implements AutoCloseable {
 				this.context.calls().problem() == null, this.context.lease().remainingMillis(state.group()), state,
 				(record != null) ? this.voterChanges.lead(record, state, leaves) : null, this.context.proof().claim(),
 				this.context.superseded().end(), this.context.persistence().describe(),
-				this.context.config().isStarting());
+				this.context.config().isStarting(), this.context.leaveDeadline().isOverdue());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
@@ -465,7 +465,9 @@ public final class RegistryNode implements AutoCloseable {
 	 * or null if they may wait as usual
 	 */
 	public void expectStop(Consumer<@Nullable String> failFast) {
-		this.context.leaveDeadline().announce();
+		if (this.context.leaveDeadline().announce()) {
+			this.context.scheduler().schedule(LeaveDeadline.USUAL_SHUTDOWN, this::checkPeers);
+		}
 		this.outage.watch(this.gossipLoop, failFast);
 	}
 

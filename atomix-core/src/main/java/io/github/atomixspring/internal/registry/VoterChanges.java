@@ -117,7 +117,7 @@ final class VoterChanges {
 			.count();
 		return new Gossip.Lead(status.term(), this.context.engine().level(),
 				staying >= this.context.config().options().voters(), this.newcomer,
-				List.copyOf(spares(record).keySet()), defersVotes(record, present));
+				List.copyOf(spares(record, leaving).keySet()), defersVotes(record, present));
 	}
 
 	/**
@@ -144,27 +144,49 @@ final class VoterChanges {
 			states.put(voter.peer(), (peers.absence(voter.peer()) >= this.context.electionTimeouts(DEAD_VOTER_TIMEOUTS))
 					? VoterPlan.State.DEAD : VoterPlan.State.SILENT);
 		}
+		boolean relieved = hasRelief(record, leaving);
 		peers.answers()
 			.stream()
 			.filter((node) -> node.log().isOpenIn(record.group()))
-			.forEach((node) -> states.replace(node.peer().id(), state(node.leaving())));
-		states.replace(this.context.log().peer().id(), state(leaving));
+			.forEach(
+					(node) -> states.replace(node.peer().id(), state(node.leaving() || (relieved && node.retiring()))));
+		states.replace(this.context.log().peer().id(),
+				state(leaving || (relieved && this.context.leaveDeadline().isOverdue())));
 		return states;
+	}
+
+	/**
+	 * Returns whether a node stays that has a vote, or has started and can take one. Only
+	 * then do retiring nodes count as leaving. Otherwise they keep or get the votes,
+	 * because their applications still need the cluster.
+	 * @param leaving whether this node is being stopped
+	 */
+	private boolean hasRelief(ClusterRecord record, boolean leaving) {
+		return !(leaving || this.context.leaveDeadline().isOverdue()) || this.context.peers()
+			.answers()
+			.stream()
+			.filter((node) -> !node.leaving() && !node.retiring() && node.log().isOpenIn(record.group()))
+			.anyMatch((node) -> record.names(node.peer().id()) || (!node.starting() && isSpare(record, node)));
 	}
 
 	private static VoterPlan.State state(boolean leaving) {
 		return (leaving) ? VoterPlan.State.LEAVING : VoterPlan.State.STAYING;
 	}
 
-	private Map<String, Gossip> spares(ClusterRecord record) {
+	private boolean isSpare(ClusterRecord record, Gossip node) {
+		return node.log().isAt(Gossip.Log.WAITING, record.group()) && node.log().index() < 0 && !node.leaving()
+				&& !node.lacksProof() && node.level() >= this.context.engine().level()
+				&& record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node()))
+				&& this.persistenceSwitch.mayVote(node);
+	}
+
+	private Map<String, Gossip> spares(ClusterRecord record, boolean leaving) {
+		boolean relieved = hasRelief(record, leaving);
 		Map<String, Gossip> spares = new LinkedHashMap<>();
 		this.context.peers()
 			.answers()
 			.stream()
-			.filter((node) -> node.log().isAt(Gossip.Log.WAITING, record.group()) && node.log().index() < 0)
-			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.context.engine().level())
-			.filter((node) -> record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node())))
-			.filter(this.persistenceSwitch::mayVote)
+			.filter((node) -> isSpare(record, node) && !(relieved && node.retiring()))
 			.sorted(Comparator.comparing((Gossip node) -> node.peer().id().equals(this.failed))
 				.thenComparing(Gossip::starting))
 			.forEach((node) -> spares.put(node.peer().id(), node));
@@ -180,7 +202,8 @@ final class VoterChanges {
 	 */
 	boolean advance(Consensus node, RegistryView view, Gossip self) {
 		RaftStatus status = this.context.log().status();
-		this.shutdownUnderWay = self.leaving() || this.context.peers().answers().stream().anyMatch(Gossip::leaving);
+		this.shutdownUnderWay = self.leaving() || self.retiring()
+				|| this.context.peers().answers().stream().anyMatch((other) -> other.leaving() || other.retiring());
 		transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		if (!this.pending.isDone() || !this.context.store().isReady() || status == null) {
 			return false;
@@ -203,11 +226,11 @@ final class VoterChanges {
 			return false;
 		}
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
-		Map<String, Gossip> spares = spares(record);
+		Map<String, Gossip> spares = spares(record, self.leaving());
 		if (defersVotes(record, states)) {
 			spares.values().removeIf(Gossip::starting);
 		}
-		if (self.leaving()) {
+		if (states.get(self.peer().id()) == VoterPlan.State.LEAVING) {
 			markLoading(states, status);
 		}
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
@@ -221,10 +244,10 @@ final class VoterChanges {
 			return false;
 		}
 		switch (step.action()) {
-			case ADD -> add(attempt, Objects.requireNonNull(spares.get(step.peer())));
+			case ADD -> add(attempt, Objects.requireNonNull(spares.get(step.peer())), self);
 			case REMOVE -> remove(attempt, step.peer(), states.get(step.peer()) == VoterPlan.State.DEAD);
 			case TRANSFER_LEADERSHIP -> handOver(node, step.peer());
-			case DISSOLVE -> dissolveUnlessAwaited();
+			case DISSOLVE -> dissolveUnlessAwaited(self);
 		}
 		return false;
 	}
@@ -259,8 +282,8 @@ final class VoterChanges {
 		}
 	}
 
-	private void dissolveUnlessAwaited() {
-		if (this.context.peers()
+	private void dissolveUnlessAwaited(Gossip self) {
+		if (self.leaving() && this.context.peers()
 			.staying()
 			.heardWithin(this.context.electionTimeouts(DISSOLVE_DELAY_TIMEOUTS))
 			.isEmpty()) {
@@ -269,11 +292,11 @@ final class VoterChanges {
 		}
 	}
 
-	private void add(Attempt attempt, Gossip node) {
+	private void add(Attempt attempt, Gossip node, Gossip self) {
 		Voter spare = Voter.of(node);
 		this.newcomer = spare.peer();
 		// The feature level may have been raised since the spare was chosen.
-		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
+		BooleanSupplier fit = () -> spares(attempt.record, self.leaving()).containsKey(spare.peer());
 		track(attempt.change(attempt.record.adding(spare), this.persistenceSwitch.markWithVoter(attempt.view, node),
 				fit, () -> {
 					logger.debug("Instance '{}' makes {} a voter", this.context.node(), spare.toMember());

@@ -47,7 +47,7 @@ class LeaderOutageTests {
 	private static Gossip leader(String peer, boolean connected) {
 		Gossip.Log log = new Gossip.Log("group", Gossip.Log.VOTING, 0, 1, List.of(peer), List.of(), true);
 		return new Gossip("cluster", new PeerInfo(peer, "host:1"), 1, FeatureLevel.LATEST, true, false, connected, 0,
-				log, null, null, null, null, false);
+				log, null, null, null, null, false, false);
 	}
 
 }

@@ -154,7 +154,7 @@ class RegistryProofTests {
 	private static Gossip voter(boolean connected, long lease, @Nullable RegistryClaim claim) {
 		Gossip.Log log = new Gossip.Log("group", Gossip.Log.VOTING, 0, 1, List.of(VOTER.peer()), List.of(), true);
 		return new Gossip("cluster", VOTER.toPeer(), 1, FeatureLevel.LATEST, true, false, connected, lease, log, null,
-				claim, null, null, false);
+				claim, null, null, false, false);
 	}
 
 	private static ServerFrame.Welcome welcome(String clusterId, long history) {

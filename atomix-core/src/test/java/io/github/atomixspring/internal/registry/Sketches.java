@@ -56,7 +56,7 @@ final class Sketches {
 
 	static Gossip node(String peer, Gossip.Log log) {
 		return new Gossip("cluster", new PeerInfo(peer, "host:1"), 1, FeatureLevel.LATEST, true, false, true, 0, log,
-				null, null, null, null, false);
+				null, null, null, null, false, false);
 	}
 
 	static Gossip leaving(Gossip node) {
@@ -66,7 +66,7 @@ final class Sketches {
 	static Gossip starting(Gossip node) {
 		return new Gossip(node.cluster(), node.peer(), node.revision(), node.level(), node.pauses(), node.leaving(),
 				node.connected(), node.lease(), node.log(), node.lead(), node.claim(), node.superseded(),
-				node.archive(), true);
+				node.archive(), true, false);
 	}
 
 	static Gossip keeping(Gossip node, Gossip.@Nullable Position superseded) {
@@ -75,7 +75,7 @@ final class Sketches {
 
 	private static Gossip with(Gossip node, boolean leaving, Gossip.@Nullable Position superseded) {
 		return new Gossip(node.cluster(), node.peer(), 1, node.level(), true, leaving, true, 0, node.log(), null, null,
-				superseded, null, false);
+				superseded, null, false, false);
 	}
 
 	static List<String> words(@Nullable String text) {

@@ -479,7 +479,7 @@ class VoterChangesTests {
 	private Gossip spare(String peer, int level, @Nullable RegistryClaim claim) {
 		Gossip fit = gossip(peer);
 		return new Gossip(fit.cluster(), fit.peer(), 1, level, true, false, true, 0, fit.log(), null, claim, null, null,
-				false);
+				false, false);
 	}
 
 	private RaftStatus status() {

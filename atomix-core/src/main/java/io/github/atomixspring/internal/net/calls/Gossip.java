@@ -42,10 +42,12 @@ import org.jspecify.annotations.Nullable;
  * @param archive what it does about the archive, or null if it cannot use one and does
  * not turn persistence off either
  * @param starting whether its application has yet to finish its start
+ * @param retiring whether its application is slow to shut down, and still needs the
+ * cluster
  */
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
 		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim,
-		@Nullable Position superseded, @Nullable Archive archive, boolean starting) {
+		@Nullable Position superseded, @Nullable Archive archive, boolean starting, boolean retiring) {
 
 	public Gossip {
 		PeerText.check(cluster);
