@@ -43,7 +43,7 @@ public final class ShutdownTimeouts {
 	private static final String SCHEDULER = "spring.task.scheduling.shutdown.await-termination-period";
 
 	/** How long Spring Boot waits for a phase, and Kubernetes for a pod, by default. */
-	private static final Duration USUAL = Duration.ofSeconds(30);
+	static final Duration USUAL = Duration.ofSeconds(30);
 
 	/** The time for interrupted work to end, and for its outcome to be recorded. */
 	private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -76,14 +76,29 @@ public final class ShutdownTimeouts {
 	 * @param phase the phase in which jobs and listeners stop
 	 */
 	public void extendPhase(ApplicationContext context, int phase) {
-		Duration limit = read(PHASE).orElse(USUAL);
-		Optional<Duration> needed = Stream.concat(ofJobs().stream(), ofListeners().stream())
-			.max(Comparator.naturalOrder())
-			.filter((timeout) -> timeout.compareTo(limit) >= 0);
+		Optional<Duration> needed = extension();
 		if (needed.isPresent() && context.getBean(
 				AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME) instanceof DefaultLifecycleProcessor processor) {
-			processor.setTimeoutForShutdownPhase(phase, needed.get().plus(MARGIN).toMillis());
+			processor.setTimeoutForShutdownPhase(phase, needed.get().toMillis());
 		}
+	}
+
+	/**
+	 * Returns how long the phase of jobs and listeners may last.
+	 */
+	public Duration ofWorkPhase() {
+		return extension().orElseGet(this::ofAnyPhase);
+	}
+
+	private Optional<Duration> extension() {
+		return Stream.concat(ofJobs().stream(), ofListeners().stream())
+			.max(Comparator.naturalOrder())
+			.filter((timeout) -> timeout.compareTo(ofAnyPhase()) >= 0)
+			.map(MARGIN::plus);
+	}
+
+	private Duration ofAnyPhase() {
+		return read(PHASE).orElse(USUAL);
 	}
 
 	// Without the switch, Spring interrupts its own scheduled methods, whatever the

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.SharedShutdown;
 import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
@@ -63,7 +64,8 @@ import org.springframework.util.Assert;
  * begin. Methods with {@code interruptOnRevocation} are interrupted.
  * <li>The instance waits up to 10 s for callbacks and event listeners. It waits up to
  * {@code atomix.leader.shutdown-timeout} (20 s) for running methods, including their
- * futures and publishers.
+ * futures and publishers. With the default timeouts, both waits end 24 s after the
+ * application began to close.
  * <li>The instance leaves its elections, and the next candidates take over.
  * </ol>
  *
@@ -100,6 +102,8 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 	private final Object lock = new Object();
 
 	private volatile WorkGate gate = WorkGate.OPEN;
+
+	private volatile SharedShutdown shutdown = SharedShutdown.none();
 
 	private volatile Map<String, @Nullable Candidacy> candidacies = Map.of();
 
@@ -253,6 +257,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
 		this.gate = WorkGate.of(context);
+		this.shutdown = SharedShutdown.of(context);
 	}
 
 	@Override
@@ -273,6 +278,16 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 			this.candidacies = changed;
 			this.events = events;
 		}
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		LeadershipEventPublisher events = this.events;
+		// Work that closes the application is only recognized on its own thread.
+		if (Leadership.current().isPresent() || (events != null && events.isListenerThread())) {
+			this.shutdown.catchUp();
+		}
+		this.shutdown.inTurn(this::stop, this.shutdownTimeout, callback);
 	}
 
 	@Override
@@ -298,8 +313,8 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 		// First the work stops, then another may be elected.
 		ended.forEach(Candidacy::revoke);
 		CompletableFuture<Void> work = limited(Futures.allOf(ended.stream().map(Candidacy::workEnded)),
-				this.shutdownTimeout);
-		events.close(LISTENER_TIMEOUT);
+				this.shutdown.limit(this.shutdownTimeout));
+		events.close(this.shutdown.limit(LISTENER_TIMEOUT));
 		await(work);
 		ended.forEach(Candidacy::release);
 		resign(ended);

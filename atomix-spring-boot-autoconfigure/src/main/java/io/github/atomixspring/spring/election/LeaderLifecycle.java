@@ -29,6 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.spring.SafeLog;
+import io.github.atomixspring.internal.spring.SharedShutdown;
 import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.internal.support.StackTraceText;
 import io.github.atomixspring.primitive.Registration;
@@ -97,6 +98,8 @@ public class LeaderLifecycle
 
 	private volatile boolean startDeferred;
 
+	private volatile SharedShutdown shutdown = SharedShutdown.none();
+
 	private boolean inContext;
 
 	private volatile @Nullable Registration registration;
@@ -137,6 +140,7 @@ public class LeaderLifecycle
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
 		rejectAutoStartup(WorkGate.of(context)::holds);
+		this.shutdown = SharedShutdown.of(context);
 		if (context instanceof ConfigurableApplicationContext configurable) {
 			this.inContext = true;
 			configurable.addApplicationListener(
@@ -228,6 +232,14 @@ public class LeaderLifecycle
 
 			});
 		}
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		if (this.lock.isHeldByCurrentThread()) {
+			this.shutdown.catchUp();
+		}
+		this.shutdown.inTurn(this::stop, STOP_TIMEOUT, callback);
 	}
 
 	@Override
@@ -359,9 +371,10 @@ public class LeaderLifecycle
 		}
 		CountDownLatch stopped = new CountDownLatch(1);
 		smart.stop(stopped::countDown);
+		Duration timeout = this.shutdown.limit(STOP_TIMEOUT);
 		try {
-			if (!stopped.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-				logger.warn("'" + lifecycle + "' has not stopped after " + STOP_TIMEOUT.toSeconds()
+			if (!stopped.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+				logger.warn("'" + lifecycle + "' has not stopped after " + timeout.toSeconds()
 						+ " seconds, although this instance is no longer the leader of '" + this.election + "'");
 			}
 		}
@@ -387,11 +400,12 @@ public class LeaderLifecycle
 	 * @return whether it has ended
 	 */
 	private boolean tryLock() {
+		Duration timeout = this.shutdown.limit(STOP_TIMEOUT);
 		try {
-			if (this.lock.tryLock(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+			if (this.lock.tryLock(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
 				return true;
 			}
-			logger.warn(this + " is still busy after " + STOP_TIMEOUT.toSeconds() + " seconds");
+			logger.warn(this + " is still busy after " + timeout.toSeconds() + " seconds");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -130,7 +130,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 	 */
 	void close(Duration timeout) {
 		this.executor.shutdown();
-		if (Thread.currentThread() == this.thread) {
+		if (isListenerThread()) {
 			// A listener stops the application: what follows cannot wait for its return.
 			drain();
 			return;
@@ -144,6 +144,10 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	boolean isListenerThread() {
+		return Thread.currentThread() == this.thread;
 	}
 
 	private void drain() {

@@ -156,6 +156,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationContext
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
 		this.gate = WorkGate.of(context);
+		this.elections.setApplicationContext(context);
 	}
 
 	@Override
@@ -167,6 +168,12 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationContext
 	public void stop() {
 		this.gate.forget(this);
 		this.elections.stop();
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		this.gate.forget(this);
+		this.elections.stop(callback);
 	}
 
 	@Override

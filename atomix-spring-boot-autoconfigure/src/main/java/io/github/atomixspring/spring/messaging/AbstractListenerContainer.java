@@ -97,13 +97,13 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	@Override
 	public void stop() {
 		want(false);
-		suspend().join();
+		suspend(this.shutdownTimeout).join();
 	}
 
 	@Override
 	public void stop(Runnable callback) {
 		want(false);
-		suspend().thenRun(callback);
+		suspend(this.shutdownTimeout).thenRun(callback);
 	}
 
 	/**
@@ -130,15 +130,16 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	/**
 	 * Stops it, until it is resumed.
+	 * @param timeout how long to wait for running calls
 	 * @return completes when it has stopped
 	 */
-	CompletableFuture<Void> suspend() {
+	CompletableFuture<Void> suspend(Duration timeout) {
 		ListenerRun stopped;
 		synchronized (this.lock) {
 			stopped = this.run;
 			this.run = null;
 		}
-		return (stopped != null) ? stopped.stop(this.shutdownTimeout) : CompletableFuture.completedFuture(null);
+		return (stopped != null) ? stopped.stop(timeout) : CompletableFuture.completedFuture(null);
 	}
 
 	@Override

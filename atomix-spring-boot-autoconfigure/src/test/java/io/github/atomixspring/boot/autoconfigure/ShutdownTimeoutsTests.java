@@ -17,8 +17,12 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -39,6 +43,7 @@ import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.LifecycleProcessor;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -101,11 +106,39 @@ class ShutdownTimeoutsTests {
 			});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "jobs", "listeners", "leader" })
+	void workEndsWhileTheWebServerWaitsAndBeforeLaterPhases(String kind) {
+		Work work = new Work();
+		List<String> seen = new CopyOnWriteArrayList<>();
+		this.runner.withBean(Work.class, () -> work)
+			.withBean("requests", Phase.class, () -> new Phase(SmartLifecycle.DEFAULT_PHASE - 1024, () -> {
+				seen.add("requests: " + work.ended);
+				work.end.countDown();
+			}))
+			.withBean("server", Phase.class,
+					() -> new Phase(SmartLifecycle.DEFAULT_PHASE - 2048, () -> seen.add("server: " + work.ended)))
+			.run((context) -> {
+				begin(kind, context);
+				await().until(() -> work.begun);
+				LeaderElections elections = context.getBean(LeaderElections.class);
+				await().until(() -> elections.isLeader("slow-to-stop"));
+				work.leads = () -> elections.isLeader("slow-to-stop");
+				// Work that Spring awaits before the web server would use up its 20 s.
+				assertThat(CompletableFuture.runAsync(context::close, (task) -> new Thread(task).start()))
+					.succeedsWithin(Duration.ofSeconds(19));
+				assertThat(seen).containsExactly("requests: false", "server: true");
+				assertThat(work.ledAtItsEnd || kind.equals("leader")).isTrue();
+				assertThat(elections.isRunning()).isFalse();
+			});
+	}
+
 	private static void begin(String kind, ApplicationContext context) {
 		Work work = context.getBean(Work.class);
 		switch (kind) {
 			case "jobs" -> context.getBean(ClusterJobs.class)
-				.register("slow-to-stop", JobSchedule.fixedDelay(Duration.ofDays(1)), (run) -> work.run("job"));
+				.register("slow-" + UUID.randomUUID(), JobSchedule.fixedDelay(Duration.ofDays(1)),
+						(run) -> work.run("job"));
 			case "listeners" -> SharedNode.atomix().taskQueue("slow-to-stop", String.class).submit("task");
 			default -> {
 				await().until(() -> context.getBean(LeaderElections.class).isLeader("slow-to-stop"));
@@ -118,11 +151,35 @@ class ShutdownTimeoutsTests {
 		return (Duration) ReflectionTestUtils.getField(context.getBean(bean), "shutdownTimeout");
 	}
 
+	record Phase(int getPhase, Runnable onStop) implements SmartLifecycle {
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+			this.onStop.run();
+		}
+
+		@Override
+		public boolean isRunning() {
+			return true;
+		}
+
+	}
+
 	static class Work {
 
 		private final CountDownLatch end = new CountDownLatch(1);
 
 		private volatile boolean begun;
+
+		private volatile boolean ended;
+
+		private volatile BooleanSupplier leads = () -> false;
+
+		private volatile boolean ledAtItsEnd;
 
 		@LeaderOnly("slow-to-stop")
 		void lead() {
@@ -134,6 +191,8 @@ class ShutdownTimeoutsTests {
 			this.begun = true;
 			try {
 				this.end.await();
+				this.ledAtItsEnd = this.leads.getAsBoolean();
+				this.ended = true;
 			}
 			catch (InterruptedException ex) {
 				throw new IllegalStateException(ex);

@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.SharedShutdown;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,8 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	private volatile @Nullable Atomix atomix;
 
 	private volatile @Nullable Registration attachment;
+
+	private volatile SharedShutdown shutdown = SharedShutdown.none();
 
 	private volatile boolean running;
 
@@ -90,6 +93,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 
 	@Override
 	public void start() {
+		this.beans.getBeanProvider(SharedShutdown.class).ifUnique((shared) -> this.shutdown = shared);
 		this.beans.getBeanProvider(Atomix.class).ifUnique(this::attach);
 		// The migrations of the application may have created the table since.
 		Outbox current = this.outboxes.renew();
@@ -110,7 +114,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		awaitCallsFromMemory();
 		Outbox current = this.outboxes.current();
 		if (current != null) {
-			current.stop(STOP_TIMEOUT);
+			current.stop(this.shutdown.limit(STOP_TIMEOUT));
 		}
 	}
 
@@ -118,7 +122,8 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		Atomix node = this.atomix;
 		if (node != null && node.isRunning()) {
 			Schedulers.of(node)
-				.completeOnTimeout(this.fromMemory.ended().thenApply((ended) -> true), false, STOP_TIMEOUT.toNanos())
+				.completeOnTimeout(this.fromMemory.ended().thenApply((ended) -> true), false,
+						this.shutdown.limit(STOP_TIMEOUT).toNanos())
 				.join();
 		}
 	}
