@@ -25,12 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.CacheMap.Outcome;
 import io.github.atomixspring.internal.bridge.CacheMap.Write;
 import io.github.atomixspring.internal.bridge.CacheMap.Written;
 import io.github.atomixspring.internal.bridge.StrictWaits;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.support.Sha256;
 import io.github.atomixspring.lock.DistributedLock;
@@ -40,8 +42,6 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -93,10 +93,13 @@ final class CacheClaims {
 
 	private final SharedOptions options;
 
+private final Consumer<Throwable> onOutage;
+
 	private final AtomicLong longestLoad = new AtomicLong();
 
 	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheWrites writes,
-			CacheCounters counters, SharedOptions options) {
+			CacheCounters counters, SharedOptions options, Consumer<Throwable> onOutage) {
+this.onOutage = onOutage;
 		this.atomix = atomix;
 		this.cache = cache;
 		this.lockPrefix = map.name() + "/";
@@ -151,7 +154,7 @@ final class CacheClaims {
 	 * Takes a claim back, as nothing was stored.
 	 */
 	void withdraw(byte[] key, byte[] mark) {
-		async().remove(key, mark).exceptionally(this::staysBehind);
+		CacheFutures.attempt(() -> async().remove(key, mark)).exceptionally(this::staysBehind);
 	}
 
 	private boolean staysBehind(Throwable failure) {
@@ -170,7 +173,7 @@ final class CacheClaims {
 					: acquire(lock, timeout).thenCompose(
 							(handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true, began)))
 			.exceptionally((ex) -> {
-				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
+				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && !Outages.isOutage(refusal)) {
 					this.values.refused(key, refusal);
 					return null;
 				}
@@ -304,11 +307,10 @@ final class CacheClaims {
 			Write write = Write.of(this.key, value, CacheClaims.this.options.timeToLive()).inPlaceOf(this.mark);
 			return CacheClaims.this.writes.sendAsync(write).thenApply(Written::isDone).exceptionally((ex) -> {
 				Throwable cause = AtomixException.unwrap(ex);
-				if (!(cause instanceof UnavailableException || cause instanceof UnknownOutcomeException)) {
+				if (!Outages.isOutage(cause)) {
 					throw new CompletionException(cause);
 				}
-				logger.warn("Cache '" + CacheClaims.this.cache + "': a value was loaded, but may not have been "
-						+ "stored: " + cause.getMessage());
+				CacheClaims.this.onOutage.accept(cause);
 				return false;
 			});
 		}

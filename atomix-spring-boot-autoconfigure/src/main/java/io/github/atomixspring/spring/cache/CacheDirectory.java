@@ -24,10 +24,10 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ record CacheDirectory(Atomix atomix, String prefix) {
 			.attempt(() -> (timeToLive != null) ? map().async().put(name, "", timeToLive.plus(MARGIN))
 					: map().async().put(name, ""))
 			.whenComplete((previous, ex) -> {
-				if (ex != null && SharedStore.isUnanswered(AtomixException.unwrap(ex))) {
+				if (ex != null && Outages.isOutage(AtomixException.unwrap(ex))) {
 					DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name, timeToLive));
 				}
 				else if (ex != null && this.atomix.isRunning()) {
@@ -84,8 +84,7 @@ record CacheDirectory(Atomix atomix, String prefix) {
 		try {
 			return List.copyOf(map().keySet());
 		}
-		catch (UnavailableException ex) {
-			if (failFast) {
+		catch (AtomixException ex) { if (failFast || !Outages.isOutage(ex)) {
 				throw ex;
 			}
 			logger.warn("Caches that only other instances know were not cleared: " + ex.getMessage());

@@ -130,7 +130,8 @@ final class CacheOutage {
 	}
 
 	/**
-	 * Takes note that an operation has failed because the cluster is unavailable.
+	 * Takes note that an operation has failed because the cluster is unavailable, or this
+	 * instance is overloaded.
 	 */
 	void failed(Throwable failure) {
 		if (!this.told.get() && !StartupDelay.explains(failure) && isWarningDue()) {

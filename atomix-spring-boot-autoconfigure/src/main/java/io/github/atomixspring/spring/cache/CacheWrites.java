@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.bridge.CacheMap.Write;
 import io.github.atomixspring.internal.bridge.CacheMap.Written;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
@@ -92,7 +93,7 @@ final class CacheWrites {
 			written = answered(target().write(write, this.budget));
 		}
 		catch (LimitExceededException ex) {
-			if (required || write.value() == null) {
+			if (required || write.value() == null || Outages.isOutage(ex)) {
 				throw ex;
 			}
 			return refused(write.value(), ex);
@@ -104,8 +105,8 @@ final class CacheWrites {
 	}
 
 	CompletableFuture<Written> sendAsync(Write write) {
-		return target().writeAsync(write, this.budget).thenApply(this::answered).exceptionally((ex) -> {
-			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && write.value() != null) {
+		return CacheFutures.attempt(() -> target().writeAsync(write, this.budget)).thenApply(this::answered).exceptionally((ex) -> {
+			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && write.value() != null && !Outages.isOutage(refusal)) {
 				return refused(write.value(), refusal);
 			}
 			throw new CompletionException(AtomixException.unwrap(ex));

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.bridge.Testator;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -42,9 +43,9 @@ import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.LeasedSubscription;
 import io.github.atomixspring.messaging.TopicListener;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
@@ -302,8 +303,7 @@ final class Evictions {
 			throw new UnknownOutcomeException("evict",
 					"Interrupted during an eviction from cache '" + eviction.cache() + "'", ex);
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
-			if (strict) {
+		catch (AtomixException ex) { if (strict || !Outages.isOutage(ex)) {
 				throw ex;
 			}
 			logger.debug("An eviction from cache '" + eviction.cache() + "' has failed", ex);
@@ -330,7 +330,7 @@ final class Evictions {
 					LockedEntities::releaseConnections);
 		}
 		catch (LimitExceededException ex) {
-			if (limit == null) {
+			if (limit == null || Outages.isOutage(ex)) {
 				throw ex;
 			}
 			// The topic is full of evictions that a dead instance has not confirmed.
@@ -372,7 +372,7 @@ final class Evictions {
 
 	private void clearEverywhere(String cache) {
 		if (isRunning() && this.cachesToClear.remove(cache)) {
-			this.topic.async().publish(Eviction.of(this.sender, cache, null)).whenComplete((done, failure) -> {
+			CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(this.sender, cache, null))).whenComplete((done, failure) -> {
 				if (failure != null) {
 					clearLater(cache);
 				}

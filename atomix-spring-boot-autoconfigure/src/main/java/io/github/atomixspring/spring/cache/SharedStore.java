@@ -37,14 +37,15 @@ import io.github.atomixspring.internal.bridge.CacheMap.Write;
 import io.github.atomixspring.internal.bridge.CacheMap.Written;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.EntitySearch;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.cache.PendingChanges.Limits;
 import org.apache.commons.logging.LogFactory;
@@ -121,7 +122,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.onlyCopy = budget.onlyCopy();
 		this.writes = new CacheWrites(atomix, name, this.map, budget, this.values, this.counters);
 		this.failedEvictions = new FailedEvictions(Schedulers.of(atomix), this.map);
-		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.writes, this.counters, options);
+		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.writes, this.counters, options, this::report);
 	}
 
 	DistributedMap<byte[], byte[]> map() {
@@ -240,7 +241,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public void put(Key key, byte @Nullable [] entry, Caller caller) {
 		if (accepts(key, this.onlyCopy)) {
-			change(key, caller, () -> settle(key, entry != null && putUnlessChanged(key, entry, began(caller)), 0));
+			change(key, caller, this.onlyCopy && entry != null, () -> settle(key, entry != null && putUnlessChanged(key, entry, began(caller)), 0));
 		}
 	}
 
@@ -277,7 +278,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		Write write = Write.of(key.bytes(), mark, CacheClaims.CLAIM_TIME_TO_LIVE)
 			.asChangeOf(transaction.id())
 			.withRoomFor((entry != null) ? entry.length : 0);
-		boolean reserved = accepts(key, required) && change(key, caller, () -> {
+		boolean reserved = accepts(key, required) && change(key, caller, required, () -> {
 			Written written = send(write, required);
 			return settle(key, written.isDone() && (required || !this.writes.isChangedSince(caller.began(), written)),
 					transaction.id());
@@ -308,7 +309,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	public boolean evict(@Nullable Key key, boolean immediately, Caller caller,
 			@Nullable PendingChanges<Key, byte[]> transaction) {
 		long owner = (transaction != null) ? transaction.id() : 0;
-		return change(key, caller, () -> {
+		return change(key, caller, false, () -> {
 			if (key != null) {
 				return removeValue(key, owner);
 			}
@@ -351,8 +352,8 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		try {
 			changes.run();
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
-			bypass(ex);
+		catch (AtomixException ex) {
+if (!bypass(ex)) { throw ex; }
 			if (affected != null) {
 				affected.forEach(this::evictLater);
 			}
@@ -365,14 +366,16 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	/**
 	 * Makes a change after which the old value must not be returned again.
 	 * @param key the key, or null for all
+	 * @param keepsOld whether it puts into a cache that has the only copy of its values
 	 */
-	private boolean change(@Nullable Key key, Caller caller, BooleanSupplier change) {
+	private boolean change(@Nullable Key key, Caller caller, boolean keepsOld, BooleanSupplier change) {
 		try {
 			return change.getAsBoolean();
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
-			report(ex);
-			evictLater(key);
+		catch (AtomixException ex) {
+// The only copy of a value stays if its caller learns that the new one was refused.
+if (!Outages.isOutage(ex) || (keepsOld && ex instanceof OverloadedException)) { throw ex; }
+report(ex); evictLater(key);
 			if (caller.strict() || this.failFast) {
 				throw ex;
 			}
@@ -497,7 +500,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	private void requireAnswers(byte[] key) {
 		requireConnected();
 		if (isSilent()) {
-			this.outage.probe(() -> this.map.async().get(key));
+			this.outage.probe(() -> CacheFutures.attempt(() -> this.map.async().get(key)));
 			throw unavailable("the cluster does not answer");
 		}
 		requireNoFailedEviction(key);
@@ -512,11 +515,11 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public boolean bypass(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
-		if (isUnanswered(cause)) {
+		if (Outages.isOutage(cause)) {
 			this.counters.bypassed();
 			report(cause);
 		}
-		return isUnanswered(cause);
+		return Outages.isOutage(cause);
 	}
 
 	@Override
@@ -580,14 +583,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	private void answered(@Nullable Throwable failure) {
-		if (failure == null || !isUnanswered(AtomixException.unwrap(failure))) {
-			this.outage.answered();
-		}
-	}
-
-	static boolean isUnanswered(Throwable failure) {
-		return failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
-	}
+		if (failure == null || !Outages.isOutage(AtomixException.unwrap(failure))) { this.outage.answered(); } }
 
 	/**
 	 * Returns what this cache has done on this node.
