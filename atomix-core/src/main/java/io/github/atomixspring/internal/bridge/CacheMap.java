@@ -84,6 +84,14 @@ public interface CacheMap {
 					this.known, this.room);
 		}
 
+		/**
+		 * Names whose changes the answer leaves out, without making this a change.
+		 */
+		public Write by(long caller) {
+			return new Write(this.key, this.value, this.timeToLive, this.conditional, this.expected, this.change,
+					caller, this.known, this.room);
+		}
+
 		public Write unlessChangedAfter(long number) {
 			return new Write(this.key, this.value, this.timeToLive, this.conditional, this.expected, this.change,
 					this.owner, number, this.room);

@@ -17,12 +17,15 @@
 package io.github.atomixspring.spring.cache;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheAspectSupport;
@@ -32,6 +35,8 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.core.MethodClassKey;
+import org.springframework.core.ResolvableType;
 
 /**
  * A {@link CacheResolver} that lets annotated methods run without their caches while the
@@ -45,6 +50,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
  * @since 0.1.0
  */
 public class AtomixCacheResolver extends SimpleCacheResolver {
+
+	private final Map<MethodClassKey, ValueType> results = new ConcurrentHashMap<>();
 
 	private volatile boolean reportFailures;
 
@@ -128,6 +135,12 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		return caches.stream().map((cache) -> optional(cache, context, adapted)).toList();
 	}
 
+	private ValueType fits(CacheOperationInvocationContext<?> context) {
+		Class<?> target = AopProxyUtils.ultimateTargetClass(context.getTarget());
+		return this.results.computeIfAbsent(new MethodClassKey(context.getMethod(), target), (key) -> ValueType
+			.of(CachedReturnTypes.unwrap(ResolvableType.forMethodReturnType(context.getMethod(), target))));
+	}
+
 	private Cache optional(Cache cache, CacheOperationInvocationContext<?> context, boolean adapted) {
 		if (cache instanceof AtomixCache atomixCache) {
 			boolean strict = this.failFast || (adapted && atomixCache.isFailFast());
@@ -135,10 +148,9 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 					&& CompletableFuture.class.isAssignableFrom(context.getMethod().getReturnType())
 					&& !EventLoops.isCurrentThread();
 			Caller caller = (context.getOperation() instanceof CacheableOperation) ? null
-					: new Caller(false, this.reportFailures || strict, 0, false, atomixCache.began());
-			return new InvocationCache<>(
-					new Context<>(cache, atomixCache.rules(), this.errorHandler, strict, blocking, false), caller,
-					null);
+					: atomixCache.rules().caller(context, this.reportFailures || strict, 0, atomixCache.began());
+			return new InvocationCache<>(new Context<>(cache, atomixCache.rules(), this.errorHandler, strict, blocking,
+					false, fits(context)), caller, null);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
 				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), context, adapted)) : cache;

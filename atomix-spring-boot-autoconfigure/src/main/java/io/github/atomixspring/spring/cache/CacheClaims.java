@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
@@ -43,6 +44,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -93,13 +95,13 @@ final class CacheClaims {
 
 	private final SharedOptions options;
 
-private final Consumer<Throwable> onOutage;
+	private final Consumer<Throwable> onOutage;
 
 	private final AtomicLong longestLoad = new AtomicLong();
 
 	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheWrites writes,
 			CacheCounters counters, SharedOptions options, Consumer<Throwable> onOutage) {
-this.onOutage = onOutage;
+		this.onOutage = onOutage;
 		this.atomix = atomix;
 		this.cache = cache;
 		this.lockPrefix = map.name() + "/";
@@ -113,20 +115,22 @@ this.onOutage = onOutage;
 	/**
 	 * Claims a key for a load without waiting for other loads.
 	 * @param seen what the lookup has found: nothing, a claim, or an unreadable value
-	 * @param began since when the load may have read its data, or null for from now on
+	 * @param onLoaded stores an entry in the place of a mark
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<byte @Nullable []> claimWithoutLock(byte[] key, byte @Nullable [] seen, @Nullable Long began) {
+	CompletableFuture<@Nullable Claim<byte[]>> claimWithoutLock(byte[] key, byte @Nullable [] seen, Reader reader,
+			BiConsumer<byte[], byte @Nullable []> onLoaded) {
 		boolean claimed = seen != null && !CacheValues.isValue(seen);
-		if (claimed && began == null) {
-			return CompletableFuture.completedFuture(seen);
+		if (seen != null && claimed && reader.scope() == null) {
+			return CompletableFuture.completedFuture(new OpenClaim(seen, false, onLoaded));
 		}
 		byte[] mark = newMark();
-		return this.writes.sendAsync(Write.of(key, mark, missLifetime()).inPlaceOf((claimed) ? null : seen))
+		return this.writes
+			.sendAsync(Write.of(key, mark, missLifetime()).inPlaceOf((claimed) ? null : seen).by(reader.owner()))
 			.thenApply((written) -> {
 				byte[] held = written.isDone() ? mark : written.old();
-				return (held == null || CacheValues.isValue(held) || this.writes.isChangedSince(began, written)) ? null
-						: held;
+				return (held == null || CacheValues.isValue(held)) ? null
+						: new OpenClaim(held, this.writes.isChangedSince(reader.began(), written), onLoaded);
 			});
 	}
 
@@ -166,14 +170,15 @@ this.onOutage = onOutage;
 	 * Waits for the right to load a value, or for the value.
 	 * @return the claim, or null if the cluster has no room for one
 	 */
-	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout, @Nullable Long began) {
+	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout, Reader reader) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
 		return acquire(lock, Duration.ZERO)
-			.thenCompose((free) -> free.isPresent() ? markOrUnlock(key, free.get(), false, began)
+			.thenCompose((free) -> free.isPresent() ? markOrUnlock(key, free.get(), false, reader)
 					: acquire(lock, timeout).thenCompose(
-							(handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true, began)))
+							(handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true, reader)))
 			.exceptionally((ex) -> {
-				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && !Outages.isOutage(refusal)) {
+				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal
+						&& !Outages.isOutage(refusal)) {
 					this.values.refused(key, refusal);
 					return null;
 				}
@@ -191,8 +196,8 @@ this.onOutage = onOutage;
 	}
 
 	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited,
-			@Nullable Long began) {
-		return CacheFutures.attempt(() -> mark(key, handle, waited, began)).whenComplete((claim, ex) -> {
+			Reader reader) {
+		return CacheFutures.attempt(() -> mark(key, handle, waited, reader)).whenComplete((claim, ex) -> {
 			if (claim == null) {
 				handle.unlock();
 			}
@@ -205,28 +210,38 @@ this.onOutage = onOutage;
 	 * nor its claim, it was unable to store what it had loaded
 	 */
 	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, LockHandle handle, boolean waited,
-			@Nullable Long began) {
+			Reader reader) {
 		byte[] exclusive = CacheValues.claim(handle.fencingToken());
 		byte[] mark = (waited) ? newMark() : exclusive;
-		return this.writes.sendAsync(Write.of(key, mark, CLAIM_TIME_TO_LIVE).inPlaceOf(null)).thenCompose((first) -> {
-			if (first.outcome() == Outcome.FULL) {
-				return CompletableFuture.completedFuture(null);
-			}
-			byte[] present = first.old();
-			ValueWrapper value = this.values.decode(present);
-			if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))) {
-				LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value,
-						this.writes.isChangedSince(began, first));
-				if (waited) {
-					claim.release(false);
+		return this.writes.sendAsync(Write.of(key, mark, CLAIM_TIME_TO_LIVE).inPlaceOf(null).by(reader.owner()))
+			.thenCompose((first) -> {
+				if (first.outcome() == Outcome.FULL) {
+					return CompletableFuture.completedFuture(null);
 				}
-				return CompletableFuture.completedFuture(claim);
-			}
-			return this.writes.sendAsync(Write.of(key, exclusive, CLAIM_TIME_TO_LIVE).inPlaceOf(present))
-				.thenCompose((second) -> (second.outcome() == Outcome.MISMATCH) ? mark(key, handle, waited, began)
-						: CompletableFuture.completedFuture(second.isDone() ? new LockedClaim(key, handle, exclusive,
-								null, this.writes.isChangedSince(began, second)) : null));
-		});
+				byte[] present = first.old();
+				ValueWrapper value = reader.usable(this.values.decode(present));
+				boolean outdated = this.writes.isChangedSince(reader.began(), first);
+				// Outdated loads leave a claim in place, since it vouches for what others
+				// have kept.
+				if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))
+						|| (outdated && !CacheValues.isValue(present))) {
+					LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value,
+							outdated);
+					if (waited) {
+						claim.release(false);
+					}
+					return CompletableFuture.completedFuture(claim);
+				}
+				return this.writes
+					.sendAsync(Write.of(key, exclusive, CLAIM_TIME_TO_LIVE).inPlaceOf(present).by(reader.owner()))
+					.thenCompose(
+							(second) -> (second.outcome() == Outcome.MISMATCH) ? mark(key, handle, waited, reader)
+									: CompletableFuture.completedFuture(
+											second.isDone()
+													? new LockedClaim(key, handle, exclusive, null,
+															this.writes.isChangedSince(reader.began(), second))
+													: null));
+			});
 	}
 
 	/**
@@ -244,6 +259,25 @@ this.onOutage = onOutage;
 	private static String digest(byte[] key) {
 		byte[] digest = Sha256.of(key);
 		return new String(Base64.getUrlEncoder().withoutPadding().encode(digest), StandardCharsets.US_ASCII);
+	}
+
+	/**
+	 * A claim without a lock.
+	 */
+	private record OpenClaim(byte[] mark, boolean isOutdated,
+			BiConsumer<byte[], byte @Nullable []> onLoaded) implements Claim<byte[]> {
+
+		@Override
+		public boolean holds(byte @Nullable [] seen) {
+			return Arrays.equals(seen, this.mark);
+		}
+
+		@Override
+		public CompletableFuture<?> store(byte @Nullable [] entry) {
+			this.onLoaded.accept(this.mark, entry);
+			return CompletableFuture.completedFuture(null);
+		}
+
 	}
 
 	/**
@@ -325,7 +359,7 @@ this.onOutage = onOutage;
 				// The next instance takes the claim over, and the others go on waiting. A
 				// claim without a lock lives longer, because other loads may still share
 				// it.
-				Duration lifetime = CacheValues.isClaimWithoutLock(this.mark) ? missLifetime()
+				Duration lifetime = (this.outdated || CacheValues.isClaimWithoutLock(this.mark)) ? missLifetime()
 						: FAILED_CLAIM_TIME_TO_LIVE;
 				CacheFutures.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))
 					.exceptionally(CacheClaims.this::staysBehind);

@@ -84,7 +84,8 @@ record CacheDirectory(Atomix atomix, String prefix) {
 		try {
 			return List.copyOf(map().keySet());
 		}
-		catch (AtomixException ex) { if (failFast || !Outages.isOutage(ex)) {
+		catch (AtomixException ex) {
+			if (failFast || !Outages.isOutage(ex)) {
 				throw ex;
 			}
 			logger.warn("Caches that only other instances know were not cleared: " + ex.getMessage());

@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +25,17 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks.Mark;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
@@ -55,6 +61,8 @@ final class CacheLoads<K, E> {
 
 	private final @Nullable Duration timeout;
 
+	private final NodeFencing fencing;
+
 	private final Map<K, Load<E>> running = new ConcurrentHashMap<>();
 
 	/** Orders the beginnings and ends of loads with the lookups. */
@@ -63,12 +71,59 @@ final class CacheLoads<K, E> {
 	private final AtomicLong lastEnd = new AtomicLong();
 
 	CacheLoads(Scheduler scheduler, String name, CacheTransactions<K, E> transactions, CacheStore<K, E> store,
-			@Nullable Duration timeout) {
+			@Nullable Duration timeout, NodeFencing fencing) {
+		this.fencing = fencing;
 		this.scheduler = scheduler;
 		this.name = name;
 		this.transactions = transactions;
 		this.store = store;
 		this.timeout = timeout;
+	}
+
+	/**
+	 * Describes the calling thread. Any load may read the entities that it has, so its
+	 * own change of the key counts if those are older.
+	 */
+	Reader reader(K key, Predicate<@Nullable Object> fits) {
+		ReadScope scope = this.transactions.scope();
+		if (scope == null) {
+			return new Reader(null, 0, fits, List.of(), Mark.now());
+		}
+		return new Reader(scope, scope.hasChanged(this.store, key) ? 0 : this.transactions.owner(), fits,
+				this.fencing.guardedHolds().stream().map(Hold::token).toList(), Mark.now());
+	}
+
+	/**
+	 * Lets a claim store nothing that was rolled back, and what is outdated only in the
+	 * caller's scope.
+	 */
+	Claim<E> limit(K key, Claim<E> claim, Reader reader) {
+		return (loaded) -> {
+			E entry = (reader.called().isFollowedByRollback() && !this.store.hasOnlyCopy()) ? null : loaded;
+			if (!claim.isOutdated()) {
+				return claim.store(entry);
+			}
+			if (entry != null && reader.scope() != null) {
+				reader.scope().keep(this.store, keyInScope(key, reader), entry, claim);
+			}
+			return CompletableFuture.completedFuture(null);
+		};
+	}
+
+	/**
+	 * Returns what the caller's scope has kept, unless equal keys may belong to different
+	 * tenants, or its transaction has changed the key since.
+	 */
+	@Nullable ValueWrapper kept(K key, @Nullable E seen, Reader reader) {
+		E entry = (reader.scope() != null) ? reader.scope().find(this.store, keyInScope(key, reader), seen) : null;
+		return (entry != null && this.store.loadingCache() == null && this.transactions.covering(key) == null)
+				? reader.usable(this.store.decode(entry)) : null;
+	}
+
+	// A lock refreshes the entities, so what was loaded before it must not be used under
+	// it.
+	private Object keyInScope(K key, Reader reader) {
+		return List.of(key, reader.holds());
 	}
 
 	long now() {
@@ -113,12 +168,13 @@ final class CacheLoads<K, E> {
 		return waitFor(call, load.loading, blocking)
 			.thenCompose((loading) -> waitFor(call, load.value, call.waiting() == Waiting.FOR_VALUE))
 			.thenCompose((shared) -> {
-				if (shared != null && (call.waiting() != Waiting.FOR_VALUE || !this.store.hasChangedKeys())) {
+				if (call.reader().usable(shared) != null
+						&& (call.waiting() != Waiting.FOR_VALUE || !this.store.hasChangedKeys())) {
 					return CompletableFuture.completedFuture(shared);
 				}
 				long asked = now();
 				return after(call, read(call.key(), blocking), (seen) -> {
-					ValueWrapper value = this.store.decode(seen);
+					ValueWrapper value = call.reader().usable(this.store.decode(seen));
 					return (value != null) ? CompletableFuture.completedFuture(value) : once(call, asked, seen);
 				});
 			});
@@ -158,8 +214,8 @@ final class CacheLoads<K, E> {
 
 	private CompletableFuture<ValueWrapper> lead(Call<K> call, Load<E> load, long asked) {
 		K key = call.key();
-		CompletableFuture<@Nullable Claim<E>> claimed = CacheFutures
-			.attempt(() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked, call.began()));
+		CompletableFuture<@Nullable Claim<E>> claimed = CacheFutures.attempt(
+				() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked, call.reader()));
 		return CacheFutures.awaitIf(call.waiting() != Waiting.NEVER, claimed).exceptionally((ex) -> {
 			this.store.tolerate(ex);
 			return null;
@@ -174,7 +230,8 @@ final class CacheLoads<K, E> {
 				end(key, load, true);
 				load.value.complete(null);
 				load.loading.complete(null);
-				return alone(call, null);
+				this.transactions.loading(key);
+				return alone(call, claim);
 			}
 			return run(call, load, claim);
 		}).whenComplete((value, ex) -> {
@@ -183,7 +240,7 @@ final class CacheLoads<K, E> {
 			// The others have time left, and a value that was only found may be older
 			// than their calls.
 			if (failure == null || failure instanceof CacheLoadTimeoutException) {
-				load.value.complete((load.shareable) ? value : null);
+				load.value.complete((load.shareable && !call.reader().called().isFollowedByRollback()) ? value : null);
 			}
 			else {
 				load.value.completeExceptionally(failure);
@@ -251,7 +308,8 @@ final class CacheLoads<K, E> {
 			return CompletableFuture.completedFuture(value);
 		}
 		CompletableFuture<ValueWrapper> stored = CacheFutures
-			.attempt(() -> claim.store(this.store.encode(value.get())).thenApply((done) -> value));
+			.attempt(() -> limit(call.key(), claim, call.reader()).store(this.store.encode(value.get()))
+				.thenApply((done) -> value));
 		return CacheFutures.awaitIf(call.waiting() == Waiting.FOR_VALUE, stored).exceptionally((ex) -> {
 			if (!(AtomixException.unwrap(ex) instanceof RuntimeException failure)) {
 				throw new CompletionException(AtomixException.unwrap(ex));
@@ -260,13 +318,14 @@ final class CacheLoads<K, E> {
 				throw new LoaderException(failure);
 			}
 			call.refusals().onRefusal(failure, call.source(), value.get());
-			claim.store(null);
+			limit(call.key(), claim, call.reader()).store(null);
 			return value;
 		});
 	}
 
-	Call<K> call(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting) {
-		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime(), this.transactions.began());
+	Call<K> call(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting,
+			Reader reader) {
+		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime(), reader);
 	}
 
 	/**
@@ -301,10 +360,9 @@ final class CacheLoads<K, E> {
 	 * @param <K> the type of the key
 	 * @param source the key as the application has it
 	 * @param since when its wait began
-	 * @param began since when its loader may have read its data, or null for from now on
 	 */
 	record Call<K>(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting,
-			long since, @Nullable Long began) {
+			long since, Reader reader) {
 	}
 
 	private static final class Load<E> {

@@ -16,10 +16,19 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.concurrent.CompletionStage;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.StringUtils;
 
 /**
@@ -28,6 +37,22 @@ import org.springframework.util.StringUtils;
 final class CacheOperations {
 
 	private CacheOperations() {
+	}
+
+	static boolean isAsynchronous(Method method) {
+		Class<?> type = method.getReturnType();
+		return CompletionStage.class.isAssignableFrom(type) || KotlinDetector.isSuspendingFunction(method)
+				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+	}
+
+	/**
+	 * Returns whether the annotations of a method evict before it runs.
+	 */
+	static boolean evictsFirst(CacheOperationInvocationContext<?> call) {
+		Collection<CacheOperation> operations = new AnnotationCacheOperationSource(false)
+			.getCacheOperations(call.getMethod(), AopProxyUtils.ultimateTargetClass(call.getTarget()));
+		return operations != null && operations.stream()
+			.anyMatch((each) -> each instanceof CacheEvictOperation evict && evict.isBeforeInvocation());
 	}
 
 	static boolean namesBean(CacheOperation operation) {

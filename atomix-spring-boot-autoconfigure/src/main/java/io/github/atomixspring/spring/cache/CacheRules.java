@@ -17,9 +17,11 @@
 package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -30,6 +32,8 @@ import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.EntitySearch;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks.Mark;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.cache.CacheLoads.Call;
@@ -39,6 +43,7 @@ import io.github.atomixspring.spring.cache.CacheLoads.Waiting;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.CacheStore.PendingPut;
+import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import io.github.atomixspring.spring.cache.PendingChanges.Change;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -47,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
 import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 
 /**
  * Decides what transactions and loads mean, for local and shared caches alike.
@@ -58,7 +64,9 @@ import org.springframework.cache.Cache.ValueWrapper;
  * somebody else has touched that key, or it is a saved JPA entity.
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
  * <li>Nothing is stored for a key that has changed since the caller's transaction or
- * {@code EntityManager} began, since the value may have been read then.
+ * {@code EntityManager} began, since the value may have been read then. That
+ * {@link ReadScope} keeps such a load for itself. The caller's own changes only count if
+ * the value may come from an entity that is older.
  * <li>A put under a lost lock, leadership or task is an eviction.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
  * </ol>
@@ -95,12 +103,20 @@ final class CacheRules<K, E> {
 		this.policy = policy;
 		this.fencing = CallerContext.of(atomix.session()).fencing();
 		this.transactions = new CacheTransactions<>(Schedulers.of(atomix), name, store, policy);
-		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout());
+		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout(),
+				this.fencing);
 		this.uncached = new NodeProblem(atomix, logger, Duration.ofMinutes(10));
 	}
 
 	CacheStore<K, E> store() {
 		return this.store;
+	}
+
+	/**
+	 * Returns who changes the cache in a call of an annotated method.
+	 */
+	Caller caller(CacheOperationInvocationContext<?> call, boolean strict, long stamp, @Nullable Long began) {
+		return new Caller(false, strict, stamp, false, began, this.transactions.owner(call), Mark.now());
 	}
 
 	CacheTransactions<K, E> transactions() {
@@ -111,38 +127,66 @@ final class CacheRules<K, E> {
 	 * Looks a key up.
 	 * @param onMiss takes the claim, if the caller is going to load a missing value
 	 */
-	@Nullable ValueWrapper get(K key, @Nullable BiConsumer<K, Claim<E>> onMiss) {
+	@Nullable ValueWrapper get(K key, @Nullable BiConsumer<K, Claim<E>> onMiss, Predicate<@Nullable Object> fits) {
 		PendingChanges<K, E> pending = this.transactions.covering(key);
 		if (pending != null) {
-			return getOwn(pending, key, onMiss);
+			return getOwn(pending, key, onMiss, fits);
+		}
+		if (this.store.hasLoader() && this.transactions.scope() != null) {
+			return readThrough(key, onMiss, this.loads.reader(key, fits));
 		}
 		E seen = this.store.readThrough(key);
-		ValueWrapper value = found(seen);
-		return (value != null || onMiss == null) ? value
-				: Waits.uninterruptibly(claim(key, seen, this.transactions.began(), onMiss, true));
+		ValueWrapper value = hit(seen, fits);
+		if (value != null) {
+			return value;
+		}
+		return Waits.uninterruptibly(missed(key, seen, this.loads.reader(key, fits), onMiss, true));
+	}
+
+	// The store's own loader gets no claim, so one is taken beside it.
+	private @Nullable ValueWrapper readThrough(K key, @Nullable BiConsumer<K, Claim<E>> onMiss, Reader reader) {
+		Claim<E> claim = Waits.uninterruptibly(this.store.claim(key, null, reader));
+		boolean outdated = claim != null && claim.isOutdated();
+		ValueWrapper kept = (outdated) ? this.loads.kept(key, null, reader) : null;
+		if (kept != null) {
+			return kept;
+		}
+		E seen = this.store.readThrough(key);
+		if (seen == null) {
+			return Waits.uninterruptibly(missed(key, null, reader, onMiss, true));
+		}
+		if (claim != null && outdated) {
+			this.loads.limit(key, claim, reader).store(seen);
+		}
+		return hit(seen, reader.fits());
 	}
 
 	/**
 	 * Does what {@link #get} does without blocking.
 	 */
-	CompletableFuture<@Nullable ValueWrapper> retrieve(K key, @Nullable BiConsumer<K, Claim<E>> onMiss) {
+	CompletableFuture<@Nullable ValueWrapper> retrieve(K key, @Nullable BiConsumer<K, Claim<E>> onMiss,
+			Predicate<@Nullable Object> fits) {
 		PendingChanges<K, E> pending = this.transactions.covering(key);
 		if (pending != null) {
-			return CompletableFuture.completedFuture(getOwn(pending, key, onMiss));
+			return CompletableFuture.completedFuture(getOwn(pending, key, onMiss, fits));
 		}
-		Long began = (onMiss != null) ? this.transactions.began() : null;
+		Reader reader = this.loads.reader(key, fits);
 		return this.store.lookUpAsync(key).thenCompose((seen) -> {
-			ValueWrapper value = found(seen);
-			return (value != null || onMiss == null) ? CompletableFuture.completedFuture(value)
-					: claim(key, seen, began, onMiss, false);
+			ValueWrapper value = hit(seen, fits);
+			return (value != null) ? CompletableFuture.completedFuture(value)
+					: missed(key, seen, reader, onMiss, false);
 		});
 	}
 
-	private @Nullable ValueWrapper getOwn(PendingChanges<K, E> pending, K key,
-			@Nullable BiConsumer<K, Claim<E>> onMiss) {
-		ValueWrapper value = found(this.store.readOwn(pending, key));
-		if (value != null || (onMiss == null && !this.store.hasLoader())) {
+	private @Nullable ValueWrapper getOwn(PendingChanges<K, E> pending, K key, @Nullable BiConsumer<K, Claim<E>> onMiss,
+			Predicate<@Nullable Object> fits) {
+		ValueWrapper value = hit(this.store.readOwn(pending, key), fits);
+		if (value != null) {
 			return value;
+		}
+		this.store.countLookup(false);
+		if (onMiss == null && !this.store.hasLoader()) {
+			return null;
 		}
 		Claim<E> claim = claimPrivately(pending, key);
 		E loaded = this.store.loadPrivately(key);
@@ -155,22 +199,38 @@ final class CacheRules<K, E> {
 		return this.store.decode(loaded);
 	}
 
-	private @Nullable ValueWrapper found(@Nullable E entry) {
+	private @Nullable ValueWrapper hit(@Nullable E entry, Predicate<@Nullable Object> fits) {
 		ValueWrapper value = this.store.decode(entry);
+		if (value == null || !fits.test(value.get())) {
+			return null;
+		}
+		this.store.countLookup(true);
+		return value;
+	}
+
+	/**
+	 * Ends a lookup that has had no hit with what the caller's scope has kept.
+	 */
+	private @Nullable ValueWrapper kept(K key, @Nullable E seen, Reader reader) {
+		ValueWrapper value = this.loads.kept(key, seen, reader);
 		this.store.countLookup(value != null);
 		return value;
 	}
 
-	private CompletableFuture<@Nullable ValueWrapper> claim(K key, @Nullable E seen, @Nullable Long began,
-			BiConsumer<K, Claim<E>> onMiss, boolean blocking) {
-		return CacheFutures.awaitIf(blocking, this.store.claim(key, seen, began)).thenApply((claim) -> {
+	private CompletableFuture<@Nullable ValueWrapper> missed(K key, @Nullable E seen, Reader reader,
+			@Nullable BiConsumer<K, Claim<E>> onMiss, boolean blocking) {
+		ValueWrapper kept = kept(key, seen, reader);
+		if (kept != null || onMiss == null) {
+			return CompletableFuture.completedFuture(kept);
+		}
+		return CacheFutures.awaitIf(blocking, this.store.claim(key, seen, reader)).thenApply((claim) -> {
 			if (claim != null && this.policy.heldBack().getAsBoolean()) {
-				onMiss.accept(key, claim);
+				onMiss.accept(key, this.loads.limit(key, claim, reader));
 			}
 			else if (claim != null) {
 				// With futures, either end of the load may be outside the transaction.
 				this.transactions.loading(key);
-				onMiss.accept(key, revocable(key, claim));
+				onMiss.accept(key, revocable(key, this.loads.limit(key, claim, reader)));
 			}
 			return null;
 		});
@@ -193,7 +253,9 @@ final class CacheRules<K, E> {
 		}
 		// A writing transaction may yet change the row that it is loading.
 		if (!CacheTransactions.isWriting() && !this.policy.heldBack().getAsBoolean()) {
-			change.reserve(this.store.reserve(key, null, Caller.LENIENT.from(this.transactions.began()), pending));
+			Reader reader = this.loads.reader(key, Reader.ANY);
+			change.reserve(
+					this.store.reserve(key, null, Caller.LENIENT.from(reader.began()).as(reader.owner()), pending));
 		}
 		return change.claim(this.store.watch(key));
 	}
@@ -202,14 +264,15 @@ final class CacheRules<K, E> {
 	 * Returns a value, which is loaded once for all callers if it is missing.
 	 */
 	@SuppressWarnings("unchecked")
-	<T> @Nullable T getOrLoad(Object source, K key, Callable<T> loader, Refusals refusals) {
+	<T> @Nullable T getOrLoad(Object source, K key, Callable<T> loader, Refusals refusals,
+			Predicate<@Nullable Object> fits) {
 		long asked = this.loads.now();
 		E seen = null;
 		boolean outage = false;
+		PendingChanges<K, E> pending = this.transactions.covering(key);
 		try {
-			PendingChanges<K, E> pending = this.transactions.covering(key);
 			seen = (pending != null) ? this.store.readOwn(pending, key) : this.store.read(key);
-			ValueWrapper value = found(seen);
+			ValueWrapper value = hit(seen, fits);
 			if (value != null) {
 				return (T) value.get();
 			}
@@ -218,13 +281,18 @@ final class CacheRules<K, E> {
 			this.store.tolerate(ex);
 			outage = true;
 		}
+		Reader reader = this.loads.reader(key, fits);
+		ValueWrapper kept = (outage) ? null : kept(key, seen, reader);
+		if (kept != null) {
+			return (T) kept.get();
+		}
 		Cache loading = this.store.loadingCache();
 		if (loading != null) {
 			return loading.get(source, loader);
 		}
 		try {
 			Call<K> call = this.loads.call(source, key, () -> CompletableFuture.completedFuture(loader.call()),
-					refusals, Waiting.FOR_VALUE);
+					refusals, Waiting.FOR_VALUE, reader);
 			return (T) Waits.uninterruptibly((outage) ? this.loads.alone(call, null) : load(call, asked, seen)).get();
 		}
 		catch (LoaderException ex) {
@@ -239,13 +307,13 @@ final class CacheRules<K, E> {
 	 */
 	@SuppressWarnings("unchecked")
 	<T> CompletableFuture<T> retrieveOrLoad(Object source, K key, Supplier<CompletableFuture<T>> loader,
-			Refusals refusals, boolean blocking) {
+			Refusals refusals, boolean blocking, Predicate<@Nullable Object> fits) {
 		long asked = this.loads.now();
 		PendingChanges<K, E> pending = this.transactions.covering(key);
 		CompletableFuture<@Nullable E> lookup = (pending != null)
 				? CompletableFuture.completedFuture(this.store.readOwn(pending, key)) : this.loads.read(key, blocking);
 		boolean answered = lookup.isDone() && !lookup.isCompletedExceptionally();
-		ValueWrapper hit = (answered) ? found(lookup.join()) : null;
+		ValueWrapper hit = (answered) ? hit(lookup.join(), fits) : null;
 		if (hit != null) {
 			return CompletableFuture.completedFuture((T) hit.get());
 		}
@@ -254,10 +322,12 @@ final class CacheRules<K, E> {
 			return loading.retrieve(source, loader);
 		}
 		Call<K> call = this.loads.call(source, key, loader::get, refusals,
-				(blocking || this.policy.waitsForTurn().getAsBoolean()) ? Waiting.FOR_TURN : Waiting.NEVER);
+				(blocking || this.policy.waitsForTurn().getAsBoolean()) ? Waiting.FOR_TURN : Waiting.NEVER,
+				this.loads.reader(key, fits));
 		CompletableFuture<T> result = new CompletableFuture<>();
 		this.loads.after(call, lookup, (seen) -> {
-			ValueWrapper value = (answered) ? null : found(seen);
+			ValueWrapper value = (answered) ? null : hit(seen, fits);
+			value = (value != null) ? value : kept(key, seen, call.reader());
 			return (value != null) ? CompletableFuture.completedFuture(value) : load(call, asked, seen);
 		}).whenComplete((value, ex) -> {
 			if (ex == null) {
@@ -289,13 +359,38 @@ final class CacheRules<K, E> {
 	}
 
 	void put(K key, @Nullable Object value, Caller caller) {
+		if (isRolledBack(caller)) {
+			evict(key, false, caller);
+			return;
+		}
 		if (this.fencing.findLost() == null) {
-			putUnderHolds(key, value, caller.direct() ? caller.from(began(value, caller)) : caller);
+			putUnderHolds(key, value,
+					(caller.direct() ? caller.from(began(value, caller)) : caller).as(owner(key, value, caller)));
 		}
 		// The process may also have paused between the first check and its put.
 		if (this.fencing.findLost() != null) {
 			evict(key, false, caller);
 		}
+	}
+
+	/**
+	 * Returns whether a put follows a commit that has in fact rolled back.
+	 */
+	private boolean isRolledBack(Caller caller) {
+		return !this.policy.keepOnRollback() && !this.store.hasOnlyCopy() && SilentRollbacks.count() > 0
+				&& ((caller.called() != null) ? caller.called().isFollowedByRollback()
+						: ReadScopes.isSilentlyRolledBack());
+	}
+
+	private long owner(Caller caller) {
+		return (caller.owner() != 0) ? caller.owner() : this.transactions.owner();
+	}
+
+	// An entity may be older than the caller's own change of its key.
+	private long owner(K key, @Nullable Object value, Caller caller) {
+		ReadScope scope = this.transactions.scope();
+		return (scope != null && scope.hasChanged(this.store, key) && EntitySearch.hasEntity(value)) ? 0
+				: owner(caller);
 	}
 
 	/**
@@ -360,9 +455,12 @@ final class CacheRules<K, E> {
 		// A pending put would let others win a key that putIfAbsent has taken.
 		if (pending == null || this.policy.keepOnRollback() || (last != null && last.isVisible())) {
 			stored(pending, key, entry, (last != null) ? last.pendingPut() : null);
+			if (pending == null) {
+				this.transactions.changed(List.of(key));
+			}
 			// A key that this transaction has won must not be lost to its own change.
 			this.store.put(key, entry, (last != null && last.isVisible())
-					? new Caller(true, caller.strict(), 0, caller.manual(), null) : caller);
+					? new Caller(true, caller.strict(), 0, caller.manual(), null, caller.owner(), null) : caller);
 			return;
 		}
 		boolean untouched = !pending.covers(key);
@@ -417,8 +515,12 @@ final class CacheRules<K, E> {
 		else if (pending != null) {
 			pending.clear();
 		}
+		else {
+			this.transactions.changed((key != null) ? List.of(key) : null);
+		}
 		// If a rollback keeps the next value, no instance may keep the old one.
-		return this.store.evict(key, immediately, caller, (this.policy.keepOnRollback()) ? null : pending) || own;
+		return this.store.evict(key, immediately, caller.as(owner(caller)),
+				(this.policy.keepOnRollback()) ? null : pending) || own;
 	}
 
 	// What a decorator has held back arrives after the commit, when the transaction still

@@ -18,11 +18,14 @@ package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.spring.work.SilentRollbacks.Mark;
 import io.github.atomixspring.spring.cache.PendingChanges.Limits;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,13 @@ interface CacheStore<K, E> {
 	@Nullable ValueWrapper decode(@Nullable E entry);
 
 	Limits<E> limits();
+
+	/**
+	 * Returns whether the values cannot be loaded again.
+	 */
+	default boolean hasOnlyCopy() {
+		return false;
+	}
 
 	@Nullable E read(K key);
 
@@ -141,20 +151,17 @@ interface CacheStore<K, E> {
 	/**
 	 * Claims a key for a load that lets nobody wait.
 	 * @param seen what the lookup has found instead of a value
-	 * @param began the beginning of the caller's {@link ReadScopes scope}, if it has one
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<@Nullable Claim<E>> claim(K key, @Nullable E seen, @Nullable Long began);
+	CompletableFuture<@Nullable Claim<E>> claim(K key, @Nullable E seen, Reader reader);
 
 	/**
 	 * Claims a key after the loads of other instances.
 	 * @param timeout how long to wait for them
 	 * @param outdated whether a load of this instance has ended since the lookup
-	 * @param began the beginning of the caller's {@link ReadScopes scope}, if it has one
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<@Nullable Claim<E>> claimExclusively(K key, Duration timeout, boolean outdated,
-			@Nullable Long began);
+	CompletableFuture<@Nullable Claim<E>> claimExclusively(K key, Duration timeout, boolean outdated, Reader reader);
 
 	/**
 	 * Replaces the value for all instances.
@@ -242,7 +249,8 @@ interface CacheStore<K, E> {
 
 		/**
 		 * Returns whether the key has changed since the caller's scope began, so that its
-		 * load must be neither stored nor shared.
+		 * load must be neither stored nor shared. Such a claim still {@link #holds} until
+		 * the next change.
 		 */
 		default boolean isOutdated() {
 			return false;
@@ -280,6 +288,31 @@ interface CacheStore<K, E> {
 	}
 
 	/**
+	 * Who has missed a value.
+	 *
+	 * @param scope the oldest scope that it may read from, or null if it has none
+	 * @param owner whose earlier changes do not outdate its load, or zero
+	 * @param fits tells whether it can use a value, which another method may have stored
+	 * @param holds the tokens of the locks that it holds in its scope
+	 * @param called when it has asked
+	 */
+	record Reader(@Nullable ReadScope scope, long owner, Predicate<@Nullable Object> fits, List<Long> holds,
+			Mark called) {
+
+		/** Lets every value fit. */
+		static final Predicate<@Nullable Object> ANY = (value) -> true;
+
+		@Nullable Long began() {
+			return (this.scope != null) ? this.scope.began() : null;
+		}
+
+		@Nullable ValueWrapper usable(@Nullable ValueWrapper value) {
+			return (value != null && this.fits.test(value.get())) ? value : null;
+		}
+
+	}
+
+	/**
 	 * Who makes a change.
 	 *
 	 * @param direct whether it calls the cache itself, so that a put may follow a miss or
@@ -289,20 +322,29 @@ interface CacheStore<K, E> {
 	 * @param manual whether it is the code of the application, and not an annotation
 	 * @param began since when its value may have been read, by the clock of the node, or
 	 * null if that does not matter
+	 * @param owner whose earlier changes do not cancel a put, or zero
+	 * @param called when the annotated method was called, or null
 	 */
-	record Caller(boolean direct, boolean strict, long since, boolean manual, @Nullable Long began) {
+	record Caller(boolean direct, boolean strict, long since, boolean manual, @Nullable Long began, long owner,
+			@Nullable Mark called) {
 
 		/** A direct call that succeeds in an outage. */
-		static final Caller LENIENT = new Caller(true, false, 0, true, null);
+		static final Caller LENIENT = new Caller(true, false, 0, true, null, 0, null);
 
 		/** A direct call that fails in an outage. */
-		static final Caller STRICT = new Caller(true, true, 0, true, null);
+		static final Caller STRICT = new Caller(true, true, 0, true, null, 0, null);
 
 		/** An annotation that does not use the resolver of this library. */
-		static final Caller UNRESOLVED = new Caller(true, false, 0, false, null);
+		static final Caller UNRESOLVED = new Caller(true, false, 0, false, null, 0, null);
 
 		Caller from(@Nullable Long moment) {
-			return (moment != null) ? new Caller(this.direct, this.strict, this.since, this.manual, moment) : this;
+			return (moment != null)
+					? new Caller(this.direct, this.strict, this.since, this.manual, moment, this.owner, this.called)
+					: this;
+		}
+
+		Caller as(long identity) {
+			return new Caller(this.direct, this.strict, this.since, this.manual, this.began, identity, this.called);
 		}
 
 	}

@@ -16,17 +16,22 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
+import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -41,7 +46,8 @@ final class CacheTransactions<K, E> {
 
 	private static final Log logger = LogFactory.getLog(CacheTransactions.class);
 
-	private final Scheduler scheduler;
+	/** Tells the threads of this instance from those of others. */
+	private final long salt;
 
 	private final String name;
 
@@ -56,7 +62,7 @@ final class CacheTransactions<K, E> {
 	private final AtomicInteger open = new AtomicInteger();
 
 	CacheTransactions(Scheduler scheduler, String name, CacheStore<K, E> store, CachePolicy policy) {
-		this.scheduler = scheduler;
+		this.salt = scheduler.randomUuid().getLeastSignificantBits();
 		this.name = name;
 		this.store = store;
 		this.policy = policy;
@@ -120,7 +126,44 @@ final class CacheTransactions<K, E> {
 	 * only what happens from now on matters.
 	 */
 	@Nullable Long began() {
-		return (this.policy.keepOnRollback()) ? null : ReadScopes.beginning();
+		ReadScope scope = scope();
+		return (scope != null) ? scope.began() : null;
+	}
+
+	@Nullable ReadScope scope() {
+		return (this.policy.keepOnRollback()) ? null : ReadScopes.oldest();
+	}
+
+	/**
+	 * Returns what tells the changes of this thread from all others in the cluster. To a
+	 * suspended transaction, they are those of somebody else.
+	 */
+	long owner() {
+		return owner(ReadScopes.suspendedTransactions());
+	}
+
+	/**
+	 * Returns the owner of the changes of an annotated method. The thread of an
+	 * asynchronous one goes on to serve others, so only its call is its own.
+	 */
+	long owner(CacheOperationInvocationContext<?> call) {
+		return CacheOperations.isAsynchronous(call.getMethod()) ? owner(-1L - System.identityHashCode(call.getArgs()))
+				: owner();
+	}
+
+	private long owner(long variant) {
+		return (this.salt + 2 * (Thread.currentThread().threadId() * 0x9E3779B97F4A7C15L + variant)) | 1;
+	}
+
+	/**
+	 * Notes a change of this thread, of which its {@code EntityManager} may know nothing.
+	 * @param keys the keys, or null for all
+	 */
+	void changed(@Nullable Collection<K> keys) {
+		ReadScope scope = scope();
+		if (scope != null && EntityManagerUse.mayHaveEntities()) {
+			((keys != null) ? keys : Collections.singleton(null)).forEach((key) -> scope.changed(this.store, key));
+		}
 	}
 
 	/**
@@ -151,6 +194,7 @@ final class CacheTransactions<K, E> {
 			undo(pending, null);
 		}
 		if (pending.hasChanges()) {
+			changed((pending.isCleared()) ? null : pending.changes().keySet());
 			this.store.complete(pending, rolledBack);
 		}
 	}
@@ -161,11 +205,12 @@ final class CacheTransactions<K, E> {
 	 */
 	private final class Binding implements TransactionSynchronization {
 
-		private final PendingChanges<K, E> pending = new PendingChanges<>(
-				CacheTransactions.this.scheduler.randomUuid().getLeastSignificantBits(),
+		private final PendingChanges<K, E> pending = new PendingChanges<>(owner(),
 				CacheTransactions.this.store.limits());
 
 		private volatile boolean ended;
+
+		private boolean silentlyRolledBack;
 
 		PendingChanges<K, E> register() {
 			TransactionSynchronizationManager.registerSynchronization(this);
@@ -213,12 +258,18 @@ final class CacheTransactions<K, E> {
 		}
 
 		@Override
+		public void beforeCompletion() {
+			this.silentlyRolledBack = SilentRollbacks.isImminent();
+		}
+
+		@Override
 		public void afterCompletion(int status) {
 			if (!this.ended) {
 				this.ended = true;
 				suspend();
 				CacheTransactions.this.open.decrementAndGet();
-				complete(this.pending, status == STATUS_COMMITTED, status == STATUS_ROLLED_BACK);
+				complete(this.pending, status == STATUS_COMMITTED && !this.silentlyRolledBack,
+						status == STATUS_ROLLED_BACK || this.silentlyRolledBack);
 			}
 		}
 

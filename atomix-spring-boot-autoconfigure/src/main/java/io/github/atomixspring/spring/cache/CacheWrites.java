@@ -105,12 +105,15 @@ final class CacheWrites {
 	}
 
 	CompletableFuture<Written> sendAsync(Write write) {
-		return CacheFutures.attempt(() -> target().writeAsync(write, this.budget)).thenApply(this::answered).exceptionally((ex) -> {
-			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && write.value() != null && !Outages.isOutage(refusal)) {
-				return refused(write.value(), refusal);
-			}
-			throw new CompletionException(AtomixException.unwrap(ex));
-		});
+		return CacheFutures.attempt(() -> target().writeAsync(write, this.budget))
+			.thenApply(this::answered)
+			.exceptionally((ex) -> {
+				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal && write.value() != null
+						&& !Outages.isOutage(refusal)) {
+					return refused(write.value(), refusal);
+				}
+				throw new CompletionException(AtomixException.unwrap(ex));
+			});
 	}
 
 	// A test without a cluster can have caches that it never uses.

@@ -243,7 +243,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	 * @param returned what a method returns
 	 * @return what is cached
 	 */
-	private static ResolvableType unwrap(ResolvableType returned) {
+	static ResolvableType unwrap(ResolvableType returned) {
 		Class<?> type = returned.toClass();
 		if (type == Optional.class) {
 			return returned.getGeneric();

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.interceptor.BasicOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 
 /**
  * Ties a {@link CoherentCache} to the decorator that the application's manager has
@@ -36,9 +36,9 @@ import org.springframework.cache.interceptor.BasicOperation;
  */
 record CallerCache(CoherentCache wrapper, Cache own, Cache delegate) implements Cache {
 
-	Collection<Cache> forOperation(BasicOperation operation) {
-		return Collections.singletonList(
-				new CallerCache(this.wrapper, this.own, this.wrapper.forOperation(operation).iterator().next()));
+	Collection<Cache> forOperation(CacheOperationInvocationContext<?> call) {
+		return Collections
+			.singletonList(new CallerCache(this.wrapper, this.own, this.wrapper.forOperation(call).iterator().next()));
 	}
 
 	private <T extends @Nullable Object> T call(Supplier<T> call) {

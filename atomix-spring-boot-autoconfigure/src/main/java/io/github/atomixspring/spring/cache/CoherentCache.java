@@ -16,24 +16,30 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks.Mark;
 import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.interceptor.BasicOperation;
 import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheableOperation;
 
 /**
@@ -54,7 +60,9 @@ final class CoherentCache implements Cache, Refusals {
 
 	private final Cache forTarget;
 
-	private volatile Resolved resolved = new Resolved(-1, null, List.of());
+	private final Map<Method, Boolean> evictingMethods = new ConcurrentHashMap<>();
+
+	private volatile Resolved resolved = new Resolved(-1, 0, null, List.of());
 
 	CoherentCache(Atomix atomix, String name, Cache target, Evictions evictions, CachePolicy policy) {
 		this.name = name;
@@ -104,38 +112,55 @@ final class CoherentCache implements Cache, Refusals {
 	 * Returns this cache for a call of an annotated method. The calls of
 	 * {@code @Cacheable} methods between two evictions share it, so that a hit allocates
 	 * nothing here.
-	 * @param operation what the annotation says
 	 * @return the one cache, as a resolver returns it
 	 */
-	Collection<Cache> forOperation(BasicOperation operation) {
+	Collection<Cache> forOperation(CacheOperationInvocationContext<?> call) {
 		CacheErrorHandler handler = this.evictions.errorHandler();
 		long stamp = this.store.stamp();
-		if (!(operation instanceof CacheableOperation)) {
+		if (!(call.getOperation() instanceof CacheableOperation)) {
 			return invocation(handler,
-					new Caller(false, handler != null, stamp, false, this.rules.transactions().began()), null);
+					this.rules.caller(call, handler != null, stamp, this.rules.transactions().began()), null);
 		}
 		// What a transaction loads may be private or outdated, which only its miss can
 		// tell.
-		if (ReadScopes.mayExist()) {
+		if (ReadScopes.mayExist() || evictsFirst(call)) {
 			return invocation(handler, null, null);
 		}
 		Resolved last = this.resolved;
-		if (last.stamp() != stamp || last.handler() != handler) {
-			last = new Resolved(stamp, handler, invocation(handler, null, (key) -> this.store.claimSince(key, stamp)));
+		long rollbacks = SilentRollbacks.count();
+		if (last.stamp() != stamp || last.rollbacks() != rollbacks || last.handler() != handler) {
+			last = new Resolved(stamp, rollbacks, handler,
+					invocation(handler, null, (key) -> claim(key, stamp, rollbacks)));
 			this.resolved = last;
 		}
 		return last.caches();
 	}
 
+	// The load of such a method dates from its miss, which comes after its own eviction.
+	private boolean evictsFirst(CacheOperationInvocationContext<?> call) {
+		Boolean known = this.evictingMethods.get(call.getMethod());
+		if (known == null) {
+			known = CacheOperations.evictsFirst(call);
+			this.evictingMethods.put(call.getMethod(), known);
+		}
+		return known;
+	}
+
+	private Claim<ValueWrapper> claim(Object key, long stamp, long rollbacks) {
+		boolean rolledBack = !this.store.hasOnlyCopy()
+				&& new Mark(Thread.currentThread(), rollbacks).isFollowedByRollback();
+		return (rolledBack) ? CompletableFuture::completedFuture : this.store.claimSince(key, stamp);
+	}
+
 	private Collection<Cache> invocation(@Nullable CacheErrorHandler handler, @Nullable Caller caller,
 			@Nullable Function<Object, Claim<ValueWrapper>> claims) {
-		return Collections.singletonList(
-				new InvocationCache<>(new Context<>(this, this.rules, handler, false, false, true), caller, claims));
+		return Collections.singletonList(new InvocationCache<>(
+				new Context<>(this, this.rules, handler, false, false, true, Reader.ANY), caller, claims));
 	}
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		ValueWrapper found = this.rules.get(key, null);
+		ValueWrapper found = this.rules.get(key, null, Reader.ANY);
 		if (found == null) {
 			this.store.missed(key);
 		}
@@ -157,17 +182,17 @@ final class CoherentCache implements Cache, Refusals {
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
 		return (this.rules.transactions().covering(key) != null)
-				? CacheFutures.nullIfMissed(this.rules.retrieve(key, null)) : this.store.retrieve(key);
+				? CacheFutures.nullIfMissed(this.rules.retrieve(key, null, Reader.ANY)) : this.store.retrieve(key);
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-		return this.rules.getOrLoad(key, key, valueLoader, this);
+		return this.rules.getOrLoad(key, key, valueLoader, this, Reader.ANY);
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-		return this.rules.retrieveOrLoad(key, key, valueLoader, this, false);
+		return this.rules.retrieveOrLoad(key, key, valueLoader, this, false, Reader.ANY);
 	}
 
 	@Override
@@ -205,7 +230,7 @@ final class CoherentCache implements Cache, Refusals {
 		return this.rules.evict(null, true, Caller.STRICT);
 	}
 
-	private record Resolved(long stamp, @Nullable CacheErrorHandler handler, Collection<Cache> caches) {
+	private record Resolved(long stamp, long rollbacks, @Nullable CacheErrorHandler handler, Collection<Cache> caches) {
 	}
 
 }

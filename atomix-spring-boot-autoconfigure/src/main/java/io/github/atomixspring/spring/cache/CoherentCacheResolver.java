@@ -23,7 +23,6 @@ import java.util.Set;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.interceptor.BasicOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.util.Assert;
@@ -53,27 +52,26 @@ class CoherentCacheResolver implements CacheResolver {
 
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
-		BasicOperation operation = context.getOperation();
-		Set<String> names = operation.getCacheNames();
+		Set<String> names = context.getOperation().getCacheNames();
 		if (names.size() == 1) {
-			return resolve(names.iterator().next(), operation);
+			return resolve(names.iterator().next(), context);
 		}
 		List<Cache> caches = new ArrayList<>(names.size());
-		names.forEach((name) -> caches.addAll(resolve(name, operation)));
+		names.forEach((name) -> caches.addAll(resolve(name, context)));
 		return caches;
 	}
 
-	private Collection<Cache> resolve(String name, BasicOperation operation) {
+	private Collection<Cache> resolve(String name, CacheOperationInvocationContext<?> call) {
 		Cache cache = this.cacheManager.getCache(name);
-		Assert.notNull(cache, () -> "There is no cache '" + name + "' for " + operation);
-		return forOperation(cache, operation);
+		Assert.notNull(cache, () -> "There is no cache '" + name + "' for " + call.getOperation());
+		return forOperation(cache, call);
 	}
 
-	static Collection<Cache> forOperation(Cache cache, BasicOperation operation) {
+	static Collection<Cache> forOperation(Cache cache, CacheOperationInvocationContext<?> call) {
 		if (cache instanceof CoherentCache coherent) {
-			return coherent.forOperation(operation);
+			return coherent.forOperation(call);
 		}
-		return (cache instanceof CallerCache own) ? own.forOperation(operation) : List.of(cache);
+		return (cache instanceof CallerCache own) ? own.forOperation(call) : List.of(cache);
 	}
 
 }

@@ -113,7 +113,7 @@ public final class CoherentCacheRouting {
 		for (Cache cache : resolved) {
 			Cache wrapper = findWrapper(cache, context.getOperation().getCacheNames());
 			if (wrapper != null) {
-				caches.addAll(CoherentCacheResolver.forOperation(wrapper, context.getOperation()));
+				caches.addAll(CoherentCacheResolver.forOperation(wrapper, context));
 				continue;
 			}
 			if (!(cache instanceof InvocationCache) && this.warning.get()) {

@@ -105,6 +105,8 @@ final class Evictions {
 
 	private final long origin;
 
+	private final KeyStamps.Recent recentChanges = new KeyStamps.Recent();
+
 	/** When each name was last evicted from, even if this instance has no such cache. */
 	private final AtomicLongArray lastEvictions = new AtomicLongArray(NAME_SLOTS);
 
@@ -146,7 +148,7 @@ final class Evictions {
 		long last = Stream.of(ALL_CACHES, name, ownName)
 			.mapToLong((each) -> this.lastEvictions.get(slot(each)))
 			.reduce(0, Math::max);
-		return new KeyStamps(() -> stampOf(this.scheduler.nanoTime()), last);
+		return new KeyStamps(() -> stampOf(this.scheduler.nanoTime()), last, this.recentChanges);
 	}
 
 	private void note(String name) {
@@ -303,7 +305,8 @@ final class Evictions {
 			throw new UnknownOutcomeException("evict",
 					"Interrupted during an eviction from cache '" + eviction.cache() + "'", ex);
 		}
-		catch (AtomixException ex) { if (strict || !Outages.isOutage(ex)) {
+		catch (AtomixException ex) {
+			if (strict || !Outages.isOutage(ex)) {
 				throw ex;
 			}
 			logger.debug("An eviction from cache '" + eviction.cache() + "' has failed", ex);
@@ -372,14 +375,15 @@ final class Evictions {
 
 	private void clearEverywhere(String cache) {
 		if (isRunning() && this.cachesToClear.remove(cache)) {
-			CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(this.sender, cache, null))).whenComplete((done, failure) -> {
-				if (failure != null) {
-					clearLater(cache);
-				}
-				else {
-					this.failing.remove(cache);
-				}
-			});
+			CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(this.sender, cache, null)))
+				.whenComplete((done, failure) -> {
+					if (failure != null) {
+						clearLater(cache);
+					}
+					else {
+						this.failing.remove(cache);
+					}
+				});
 		}
 	}
 

@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.CodecException;
@@ -84,7 +85,7 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	public @Nullable ValueWrapper get(Object source) {
 		K key = key(source);
 		try {
-			return (key != null) ? rules().get(key, (this.caller != null) ? null : this) : null;
+			return (key != null) ? rules().get(key, (this.caller != null) ? null : this, this.context.fits()) : null;
 		}
 		catch (AtomixException ex) {
 			if (!bypass(ex)) {
@@ -113,7 +114,7 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	@Override
 	public <T> @Nullable T get(Object source, Callable<T> valueLoader) {
 		K key = key(source);
-		return (key != null) ? rules().getOrLoad(source, key, valueLoader, this)
+		return (key != null) ? rules().getOrLoad(source, key, valueLoader, this, this.context.fits())
 				: new NoOpCache(getName()).get(source, valueLoader);
 	}
 
@@ -136,7 +137,8 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 			}
 			return local;
 		}
-		CompletableFuture<@Nullable ValueWrapper> found = rules().retrieve(key, (this.caller != null) ? null : this)
+		CompletableFuture<@Nullable ValueWrapper> found = rules()
+			.retrieve(key, (this.caller != null) ? null : this, this.context.fits())
 			.exceptionallyCompose(
 					(ex) -> bypass(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex));
 		return (this.context.nullOnMiss()) ? CacheFutures.nullIfMissed(found) : found;
@@ -145,7 +147,8 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object source, Supplier<CompletableFuture<T>> valueLoader) {
 		K key = key(source);
-		return (key != null) ? rules().retrieveOrLoad(source, key, valueLoader, this, this.context.blocking())
+		return (key != null)
+				? rules().retrieveOrLoad(source, key, valueLoader, this, this.context.blocking(), this.context.fits())
 				: valueLoader.get();
 	}
 
@@ -241,9 +244,10 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	 * @param blocking whether {@code retrieve} waits, to keep the method on this thread
 	 * @param nullOnMiss whether {@code retrieve} returns null for a miss that is known at
 	 * once
+	 * @param fits tells whether the method can return a value
 	 */
 	record Context<K, E>(Cache cache, CacheRules<K, E> rules, @Nullable CacheErrorHandler handler, boolean failFast,
-			boolean blocking, boolean nullOnMiss) {
+			boolean blocking, boolean nullOnMiss, Predicate<@Nullable Object> fits) {
 	}
 
 	private record Miss<K, E>(K key, Claim<E> claim) {

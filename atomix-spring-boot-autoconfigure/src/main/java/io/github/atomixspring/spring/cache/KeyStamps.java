@@ -16,8 +16,11 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
@@ -25,22 +28,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * When the keys of a local cache were last changed. Stamps only grow, and none is below
  * the time of its change, so they can also be compared with the beginning of a
- * transaction. Changes are noted under one lock.
+ * transaction.
  */
 final class KeyStamps {
 
 	/**
-	 * Keys share the stamps of their evictions, which costs a miss now and then.
+	 * Keys that are no longer {@link Recent} share their stamps.
 	 */
 	private static final int SLOTS = 1021;
 
 	private final LongSupplier clock;
 
-	private final AtomicReferenceArray<@Nullable Stamp> evicted = new AtomicReferenceArray<>(SLOTS);
+	private final Recent recent;
 
-	private final AtomicReferenceArray<@Nullable LastPut> lastPuts = new AtomicReferenceArray<>(SLOTS);
+	private final Map<Integer, Stamp> forgotten = new HashMap<>();
 
-	private volatile Stamp cleared;
+	private Stamp cleared;
 
 	private volatile long current;
 
@@ -48,7 +51,8 @@ final class KeyStamps {
 	 * Creates an instance.
 	 * @param lastEviction when any key of the cache may have been evicted before
 	 */
-	KeyStamps(LongSupplier clock, long lastEviction) {
+	KeyStamps(LongSupplier clock, long lastEviction, Recent recent) {
+		this.recent = recent;
 		this.clock = clock;
 		this.cleared = new Stamp(lastEviction, 0, lastEviction);
 		this.current = lastEviction;
@@ -64,10 +68,17 @@ final class KeyStamps {
 	 * @param owner the transaction whose changes do not count, or zero
 	 */
 	boolean isUnchanged(Object key, long since, @Nullable UUID fingerprint, long owner) {
-		LastPut put = this.lastPuts.get(slot(key));
-		Stamp eviction = this.evicted.get(slot(key));
-		return (put == null || put.stamp().exceptOf(owner) <= since || put.fingerprint().equals(fingerprint))
-				&& this.cleared.exceptOf(owner) <= since && (eviction == null || eviction.exceptOf(owner) <= since);
+		Key id = new Key(this, key.hashCode());
+		synchronized (this.recent) {
+			Changes changes = this.recent.changes.get(id);
+			Stamp last = (changes != null) ? changes.exceptPutsOf(fingerprint) : null;
+			return isNotAfter(last, since, owner) && isNotAfter(this.cleared, since, owner)
+					&& isNotAfter(this.forgotten.get(id.slot()), since, owner);
+		}
+	}
+
+	private static boolean isNotAfter(@Nullable Stamp stamp, long since, long owner) {
+		return stamp == null || stamp.exceptOf(owner) <= since;
 	}
 
 	/**
@@ -75,26 +86,32 @@ final class KeyStamps {
 	 * @param key the key, or null for all
 	 */
 	void evict(@Nullable Object key, long owner) {
-		Stamp stamp = next(owner);
-		if (key == null) {
-			this.cleared = stamp.with(this.cleared);
+		if (key != null) {
+			put(key, null, owner);
+			return;
 		}
-		else {
-			this.evicted.updateAndGet(slot(key), stamp::with);
+		synchronized (this.recent) {
+			this.cleared = next(owner).with(this.cleared);
 		}
 	}
 
-	void put(Object key, UUID fingerprint, long owner) {
-		LastPut previous = this.lastPuts.get(slot(key));
-		Stamp stamp = next(owner);
-		if (previous != null && previous.fingerprint().equals(fingerprint)) {
-			stamp = stamp.with(previous.stamp());
+	/**
+	 * Notes a put.
+	 * @param fingerprint the fingerprint of the value, or null if any value counts as
+	 * changed
+	 */
+	void put(Object key, @Nullable UUID fingerprint, long owner) {
+		Key id = new Key(this, key.hashCode());
+		synchronized (this.recent) {
+			Changes old = this.recent.changes.remove(id);
+			Stamp before = (old != null) ? old.all() : null;
+			Stamp others = (old != null) ? old.exceptPutsOf(fingerprint) : null;
+			this.recent.changes.put(id, new Changes(next(owner).with(before), fingerprint, others));
+			if (this.recent.changes.size() > Recent.MAX_KEYS) {
+				Map.Entry<Key, Changes> oldest = this.recent.changes.pollFirstEntry();
+				oldest.getKey().cache().forgotten.merge(oldest.getKey().slot(), oldest.getValue().all(), Stamp::with);
+			}
 		}
-		else if (previous != null) {
-			// A slot remembers one fingerprint, so the previous put becomes an eviction.
-			this.evicted.updateAndGet(slot(key), previous.stamp()::with);
-		}
-		this.lastPuts.set(slot(key), new LastPut(stamp, fingerprint));
 	}
 
 	private Stamp next(long owner) {
@@ -103,12 +120,31 @@ final class KeyStamps {
 		return new Stamp(value, owner, Long.MIN_VALUE);
 	}
 
-	private static int slot(Object key) {
-		return Math.floorMod(key.hashCode(), SLOTS);
+	/**
+	 * The last changes of all caches of one manager, and the lock of their stamps.
+	 */
+	static final class Recent {
+
+		private static final int MAX_KEYS = 20_000;
+
+		/** The oldest first. */
+		private final SequencedMap<Key, Changes> changes = new LinkedHashMap<>();
+
 	}
 
 	/**
-	 * The last change of a slot.
+	 * A key by its hash code, so that no object of the application is retained.
+	 */
+	private record Key(KeyStamps cache, int hash) {
+
+		int slot() {
+			return Math.floorMod(this.hash, SLOTS);
+		}
+
+	}
+
+	/**
+	 * The last change of a key or a slot.
 	 *
 	 * @param owner the transaction that has made it, or zero
 	 * @param foreign the last change that was not made by that transaction
@@ -129,7 +165,18 @@ final class KeyStamps {
 
 	}
 
-	private record LastPut(Stamp stamp, UUID fingerprint) {
+	/**
+	 * The changes of a key.
+	 *
+	 * @param fingerprint that of the value, if the last change was a put
+	 * @param others the changes before the puts of that value
+	 */
+	private record Changes(Stamp all, @Nullable UUID fingerprint, @Nullable Stamp others) {
+
+		@Nullable Stamp exceptPutsOf(@Nullable UUID value) {
+			return (value != null && value.equals(this.fingerprint)) ? this.others : this.all;
+		}
+
 	}
 
 }

@@ -135,7 +135,11 @@ class LocalEntries {
 	}
 
 	private boolean isUnchanged(Object key, long since, @Nullable UUID fingerprint) {
-		return this.stamps.isUnchanged(key, since, fingerprint, 0);
+		return isUnchangedExceptBy(0, key, since, fingerprint);
+	}
+
+	final boolean isUnchangedExceptBy(long caller, Object key, long since, @Nullable UUID fingerprint) {
+		return this.stamps.isUnchanged(key, since, fingerprint, caller);
 	}
 
 	/**
@@ -202,12 +206,19 @@ class LocalEntries {
 	/**
 	 * Evicts a key for a value that is going to replace it.
 	 * @param since the stamp of that value
+	 * @param fingerprint the fingerprint of that value, which may stay, or null
+	 * @param caller whose changes do not count
 	 * @return its new stamp, for which this eviction does not count
 	 */
-	final long makeWay(Object key, long since) {
+	final long makeWay(Object key, long since, @Nullable UUID fingerprint, long caller) {
 		return exclusively(() -> {
-			boolean unchanged = isUnchanged(key, since);
-			evict(key);
+			boolean unchanged = isUnchangedExceptBy(caller, key, since, fingerprint);
+			if (fingerprint != null) {
+				evictUnlessEqual(key, fingerprint, null, caller);
+			}
+			else {
+				evict(key, null, caller);
+			}
 			return unchanged ? stamp() : since;
 		});
 	}
@@ -217,9 +228,9 @@ class LocalEntries {
 	 * changed it.
 	 * @param since the stamp from before the value was made
 	 */
-	final void reserve(Object key, long since, @Nullable UUID fingerprint, PendingChanges<?, ?> owner) {
+	final void reserve(Object key, long since, @Nullable UUID fingerprint, PendingChanges<?, ?> owner, long caller) {
 		exclusively(() -> {
-			boolean unchanged = this.stamps.isUnchanged(key, since, fingerprint, id(owner));
+			boolean unchanged = isUnchangedExceptBy(caller, key, since, fingerprint);
 			if (fingerprint != null) {
 				evictUnlessEqual(key, fingerprint, owner);
 			}
@@ -275,14 +286,18 @@ class LocalEntries {
 	 * @return whether something was there
 	 */
 	final boolean evict(@Nullable Object key, @Nullable PendingChanges<?, ?> owner) {
+		return evict(key, owner, id(owner));
+	}
+
+	final boolean evict(@Nullable Object key, @Nullable PendingChanges<?, ?> owner, long caller) {
 		return exclusively(() -> {
 			if (key == null) {
 				this.reserved.values().removeIf((place) -> place.owner() != owner);
-				this.stamps.evict(null, id(owner));
+				this.stamps.evict(null, caller);
 				return removeOrPostpone(this.target::invalidate);
 			}
 			this.reserved.computeIfPresent(key, (same, place) -> (place.owner() != owner) ? null : place);
-			this.stamps.evict(key, id(owner));
+			this.stamps.evict(key, caller);
 			return removeOrPostpone(() -> remove(key));
 		});
 	}
@@ -305,10 +320,14 @@ class LocalEntries {
 	 * @return whether another value was there
 	 */
 	final boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable PendingChanges<?, ?> owner) {
+		return evictUnlessEqual(key, fingerprint, owner, id(owner));
+	}
+
+	private boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable PendingChanges<?, ?> owner, long caller) {
 		return exclusively(() -> {
 			this.reserved.computeIfPresent(key, (same,
 					place) -> (place.owner() == owner || fingerprint.equals(place.fingerprint())) ? place : null);
-			this.stamps.put(key, fingerprint, id(owner));
+			this.stamps.put(key, fingerprint, caller);
 			return removeOrPostpone(() -> {
 				ValueWrapper held = peek(key);
 				return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);

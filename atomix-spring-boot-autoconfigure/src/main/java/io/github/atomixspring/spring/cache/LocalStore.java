@@ -162,11 +162,17 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	 * Returns the stamp from which a load of this thread dates.
 	 */
 	private long loadStamp() {
-		return backdate(stamp(), (this.keepOnRollback) ? null : ReadScopes.beginning());
+		ReadScope scope = (this.keepOnRollback) ? null : ReadScopes.oldest();
+		return backdate(stamp(), (scope != null) ? scope.began() : null);
 	}
 
 	private long backdate(long stamp, @Nullable Long began) {
 		return (began != null) ? Math.min(stamp, this.evictions.stampOf(began)) : stamp;
+	}
+
+	@Override
+	public boolean hasOnlyCopy() {
+		return this.keepOnRollback;
 	}
 
 	@Override
@@ -252,8 +258,15 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public CompletableFuture<@Nullable Claim<ValueWrapper>> claim(Object key, @Nullable ValueWrapper seen,
-			@Nullable Long began) {
-		return CompletableFuture.completedFuture(claimSince(key, backdate(stamp(), began)));
+			Reader reader) {
+		return CompletableFuture.completedFuture(claimFor(reader, key, false));
+	}
+
+	private Claim<ValueWrapper> claimFor(Reader reader, Object key, boolean lookAgain) {
+		long now = stamp();
+		boolean outdated = reader.scope() != null
+				&& !this.entries.isUnchangedExceptBy(reader.owner(), key, backdate(now, reader.began()), null);
+		return new LocalClaim(this, key, now, (lookAgain) ? read(key) : null, outdated);
 	}
 
 	Claim<ValueWrapper> claimSince(Object key, long since) {
@@ -262,12 +275,10 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public CompletableFuture<@Nullable Claim<ValueWrapper>> claimExclusively(Object key, Duration timeout,
-			boolean outdated, @Nullable Long began) {
-		long since = backdate(stamp(), began);
+			boolean outdated, Reader reader) {
 		// It does not always look again, since the statistics of the target count each
 		// lookup.
-		return CompletableFuture.completedFuture(new LocalClaim(this, key, since, (outdated) ? read(key) : null,
-				began != null && !this.entries.isUnchanged(key, since)));
+		return CompletableFuture.completedFuture(claimFor(reader, key, outdated));
 	}
 
 	void missed(Object key) {
@@ -321,13 +332,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private void replace(Object key, @Nullable Object value, Caller caller) {
 		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (caller.direct()) ? fingerprint(value, missed != null) : null;
-		long since = since(caller, missed);
-		if (fingerprint != null) {
-			this.entries.evictUnlessEqual(key, fingerprint, null);
-		}
-		else {
-			since = this.entries.makeWay(key, since);
-		}
+		long since = this.entries.makeWay(key, since(caller, missed), fingerprint, caller.owner());
 		if (send(Collections.singletonMap(key, fingerprint), caller.strict())) {
 			this.entries.store(key, value, since, fingerprint);
 		}
@@ -352,7 +357,8 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (missed != null && entry != null) ? fingerprint(entry.get(), true) : null;
 		hold(transaction, key);
-		this.entries.reserve(key, since(caller, missed), fingerprint, transaction);
+		this.entries.reserve(key, since(caller, missed), fingerprint, transaction,
+				(caller.owner() != 0) ? transaction.id() : 0);
 		if (entry != null && this.target instanceof CustomCache custom && custom.changesKeys()
 				&& this.entries.isReserved(key, transaction)) {
 			custom.write(transaction, key, entry.get());
@@ -371,7 +377,8 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			@Nullable PendingChanges<Object, ValueWrapper> transaction) {
 		this.misses.remove(key);
 		hold(transaction, key);
-		boolean present = this.entries.evict(key, transaction);
+		boolean present = this.entries.evict(key, transaction,
+				(transaction != null) ? transaction.id() : caller.owner());
 		if (transaction == null || immediately) {
 			if (key != null) {
 				send(Collections.singletonMap(key, null), caller.strict());

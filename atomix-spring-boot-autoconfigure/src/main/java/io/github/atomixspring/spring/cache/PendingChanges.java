@@ -93,8 +93,7 @@ final class PendingChanges<K, E> {
 	}
 
 	/**
-	 * Returns what tells this transaction from all others in the cluster, and is not
-	 * zero.
+	 * Returns the owner of its changes, which is not zero.
 	 */
 	long id() {
 		return this.id;

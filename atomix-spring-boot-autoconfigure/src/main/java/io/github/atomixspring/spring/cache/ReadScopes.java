@@ -18,11 +18,13 @@ package io.github.atomixspring.spring.cache;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.BoundEntityManagers;
+import io.github.atomixspring.internal.spring.work.SilentRollbacks;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import jakarta.persistence.EntityManager;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,9 @@ public final class ReadScopes implements BeanPostProcessor {
 			&& ClassUtils.isPresent("jakarta.persistence.EntityManager", ReadScopes.class.getClassLoader())
 			&& ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder",
 					ReadScopes.class.getClassLoader());
+
+	/** How many transactions of a thread are suspended, which Spring does not tell. */
+	private static final ThreadLocal<@Nullable Integer> suspended = new ThreadLocal<>();
 
 	private volatile @Nullable Scheduler clock;
 
@@ -88,14 +93,26 @@ public final class ReadScopes implements BeanPostProcessor {
 	}
 
 	/**
-	 * Returns when the oldest scope of the calling thread began, or null if it has none.
+	 * Returns the oldest scope of the calling thread, or null if it has none.
 	 */
-	public static @Nullable Long beginning() {
-		return mayExist() ? earlier(Transactions.beginning(), (JPA) ? EntityManagers.beginning() : null) : null;
+	static @Nullable ReadScope oldest() {
+		return mayExist() ? earlier(Transactions.scope(), (JPA) ? EntityManagers.oldest() : null) : null;
 	}
 
-	private static @Nullable Long earlier(@Nullable Long one, @Nullable Long other) {
-		return (one == null || (other != null && other - one < 0)) ? other : one;
+	static int suspendedTransactions() {
+		return Objects.requireNonNullElse(suspended.get(), 0);
+	}
+
+	/**
+	 * Returns whether the calling thread is in the callbacks of a commit that has rolled
+	 * back.
+	 */
+	static boolean isSilentlyRolledBack() {
+		return mayExist() && Transactions.current() instanceof Transactions.Began began && began.silentlyRolledBack;
+	}
+
+	private static @Nullable ReadScope earlier(@Nullable ReadScope one, @Nullable ReadScope other) {
+		return (one == null || (other != null && other.began() - one.began() < 0)) ? other : one;
 	}
 
 	private static final class Transactions implements TransactionExecutionListener {
@@ -119,14 +136,20 @@ public final class ReadScopes implements BeanPostProcessor {
 			}
 		}
 
-		static @Nullable Long beginning() {
-			Long first = null;
+		static @Nullable ReadScope scope() {
+			Began began = current();
+			return (began != null) ? began.scope : null;
+		}
+
+		static @Nullable Began current() {
 			if (TransactionSynchronizationManager.isSynchronizationActive()) {
 				for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
-					first = (each instanceof Began began) ? earlier(first, began.time()) : first;
+					if (each instanceof Began began) {
+						return began;
+					}
 				}
 			}
-			return first;
+			return null;
 		}
 
 		@Override
@@ -148,7 +171,34 @@ public final class ReadScopes implements BeanPostProcessor {
 		/**
 		 * As a synchronization, it is suspended and ended together with its transaction.
 		 */
-		private record Began(long time) implements TransactionSynchronization {
+		private static final class Began implements TransactionSynchronization {
+
+			private final ReadScope scope;
+
+			private boolean silentlyRolledBack;
+
+			Began(long time) {
+				this.scope = new ReadScope(time);
+			}
+
+			@Override
+			public void suspend() {
+				suspended.set(suspendedTransactions() + 1);
+			}
+
+			@Override
+			public void resume() {
+				suspended.set(suspendedTransactions() - 1);
+				if (suspendedTransactions() <= 0) {
+					suspended.remove();
+				}
+			}
+
+			@Override
+			public void beforeCompletion() {
+				this.silentlyRolledBack = SilentRollbacks.isImminent();
+			}
+
 		}
 
 	}
@@ -166,7 +216,7 @@ public final class ReadScopes implements BeanPostProcessor {
 				unit.setEntityManagerInitializer((manager) -> {
 					Long now = scopes.now();
 					if (now != null) {
-						manager.setProperty(OPENED, now);
+						manager.setProperty(OPENED, new ReadScope(now));
 					}
 					if (own != null) {
 						own.accept(manager);
@@ -175,10 +225,11 @@ public final class ReadScopes implements BeanPostProcessor {
 			}
 		}
 
-		static @Nullable Long beginning() {
-			Long first = null;
+		static @Nullable ReadScope oldest() {
+			ReadScope first = null;
 			for (EntityManager manager : BoundEntityManagers.all()) {
-				first = (manager.getProperties().get(OPENED) instanceof Long opened) ? earlier(first, opened) : first;
+				first = (manager.getProperties().get(OPENED) instanceof ReadScope opened) ? earlier(first, opened)
+						: first;
 			}
 			return first;
 		}

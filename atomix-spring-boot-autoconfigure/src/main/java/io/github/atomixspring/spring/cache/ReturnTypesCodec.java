@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.support.HibernateProxies;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -57,7 +58,11 @@ final class ReturnTypesCodec implements Codec<Object> {
 
 	private final SimpleTypeCodec simple = new SimpleTypeCodec();
 
+	private final List<Type> sources;
+
 	private final List<JavaType> declared;
+
+	private final List<ValueType> results;
 
 	private final Function<Type, Codec<Object>> codecs;
 
@@ -65,12 +70,14 @@ final class ReturnTypesCodec implements Codec<Object> {
 
 	ReturnTypesCodec(List<Type> declared, Function<Type, Codec<Object>> codecs) {
 		this.declared = declared.stream().map(TYPES::constructType).distinct().toList();
+		this.sources = declared;
+		this.results = declared.stream().map(ResolvableType::forType).map(ValueType::of).distinct().toList();
 		this.codecs = codecs.andThen(Codecs::forCaches);
 		this.declared.forEach((type) -> this.known.put(id(type), this.codecs.apply(type)));
 	}
 
 	ReturnTypesCodec adapt(UnaryOperator<Codec<Object>> variant) {
-		return new ReturnTypesCodec(List.copyOf(this.declared), this.codecs.andThen(variant));
+		return new ReturnTypesCodec(this.sources, this.codecs.andThen(variant));
 	}
 
 	@Override
@@ -86,11 +93,22 @@ final class ReturnTypesCodec implements Codec<Object> {
 		for (JavaType type : matching) {
 			try {
 				byte[] bytes = encodeAsTypeOrClass(value, type);
-				// Lists of different elements cannot be told apart by their class.
-				if (matching.size() == 1 || value.equals(decode(bytes))) {
+				if (matching.size() == 1) {
 					return bytes;
 				}
-				first = (first != null) ? first : bytes;
+				Object copy = decode(bytes);
+				// Which of the methods has returned the value is not known here.
+				if (this.results.stream().allMatch((result) -> result.test(copy) || !result.test(value))) {
+					// Lists of different elements cannot be told apart by their class.
+					if (value.equals(copy)) {
+						return bytes;
+					}
+					first = (first != null) ? first : bytes;
+				}
+				else {
+					failure = new CodecException(
+							"its copy would not fit all of " + this + ". Give each method a cache of its own", null);
+				}
 			}
 			catch (RuntimeException ex) {
 				failure = ex;

@@ -122,7 +122,8 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.onlyCopy = budget.onlyCopy();
 		this.writes = new CacheWrites(atomix, name, this.map, budget, this.values, this.counters);
 		this.failedEvictions = new FailedEvictions(Schedulers.of(atomix), this.map);
-		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.writes, this.counters, options, this::report);
+		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.writes, this.counters, options,
+				this::report);
 	}
 
 	DistributedMap<byte[], byte[]> map() {
@@ -174,6 +175,11 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
+	public boolean hasOnlyCopy() {
+		return this.onlyCopy;
+	}
+
+	@Override
 	public Limits<byte[]> limits() {
 		return new Limits<>(false, Long.MAX_VALUE, (entry) -> entry.length);
 	}
@@ -200,21 +206,23 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Claim<byte[]>> claim(Key key, byte @Nullable [] seen, @Nullable Long began) {
+	public CompletableFuture<@Nullable Claim<byte[]>> claim(Key key, byte @Nullable [] seen, Reader reader) {
 		if (!accepts(key, false)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		long since = stamp();
-		return this.claims.claimWithoutLock(key.bytes(), seen, began).thenApply((mark) -> (mark != null) ? (entry) -> {
+		return this.claims.claimWithoutLock(key.bytes(), seen, reader, (mark, entry) -> {
 			this.claims.loaded(since);
-			return CompletableFuture.completedFuture(!isSilent() && replaceClaim(key.bytes(), mark, entry, null));
-		} : null);
+			if (!isSilent()) {
+				replaceClaim(key.bytes(), mark, entry, null);
+			}
+		});
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Claim<byte[]>> claimExclusively(Key key, Duration timeout, boolean outdated,
-			@Nullable Long began) {
-		return accepts(key, false) ? this.claims.claim(key.bytes(), timeout, began)
+			Reader reader) {
+		return accepts(key, false) ? this.claims.claim(key.bytes(), timeout, reader)
 				: CompletableFuture.completedFuture(null);
 	}
 
@@ -241,7 +249,8 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public void put(Key key, byte @Nullable [] entry, Caller caller) {
 		if (accepts(key, this.onlyCopy)) {
-			change(key, caller, this.onlyCopy && entry != null, () -> settle(key, entry != null && putUnlessChanged(key, entry, began(caller)), 0));
+			change(key, caller, this.onlyCopy && entry != null, () -> settle(key,
+					entry != null && putUnlessChanged(key, entry, began(caller), caller.owner()), caller.owner()));
 		}
 	}
 
@@ -250,8 +259,8 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		return (this.onlyCopy) ? null : caller.began();
 	}
 
-	private boolean putUnlessChanged(Key key, byte[] entry, @Nullable Long began) {
-		Write put = Write.of(key.bytes(), entry, this.timeToLive).asChangeOf(0);
+	private boolean putUnlessChanged(Key key, byte[] entry, @Nullable Long began, long owner) {
+		Write put = Write.of(key.bytes(), entry, this.timeToLive).asChangeOf(owner);
 		Written written = send((began != null) ? put.unlessChangedAfter(this.writes.knownAt(began)) : put,
 				this.onlyCopy);
 		// An equal value may stay, or callers that have loaded it together would keep
@@ -276,7 +285,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		boolean required = this.onlyCopy && entry != null;
 		byte[] mark = this.claims.newMark();
 		Write write = Write.of(key.bytes(), mark, CacheClaims.CLAIM_TIME_TO_LIVE)
-			.asChangeOf(transaction.id())
+			.asChangeOf((caller.owner() != 0) ? transaction.id() : 0)
 			.withRoomFor((entry != null) ? entry.length : 0);
 		boolean reserved = accepts(key, required) && change(key, caller, required, () -> {
 			Written written = send(write, required);
@@ -308,7 +317,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public boolean evict(@Nullable Key key, boolean immediately, Caller caller,
 			@Nullable PendingChanges<Key, byte[]> transaction) {
-		long owner = (transaction != null) ? transaction.id() : 0;
+		long owner = (transaction != null) ? transaction.id() : caller.owner();
 		return change(key, caller, false, () -> {
 			if (key != null) {
 				return removeValue(key, owner);
@@ -353,7 +362,9 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 			changes.run();
 		}
 		catch (AtomixException ex) {
-if (!bypass(ex)) { throw ex; }
+			if (!bypass(ex)) {
+				throw ex;
+			}
 			if (affected != null) {
 				affected.forEach(this::evictLater);
 			}
@@ -373,9 +384,13 @@ if (!bypass(ex)) { throw ex; }
 			return change.getAsBoolean();
 		}
 		catch (AtomixException ex) {
-// The only copy of a value stays if its caller learns that the new one was refused.
-if (!Outages.isOutage(ex) || (keepsOld && ex instanceof OverloadedException)) { throw ex; }
-report(ex); evictLater(key);
+			// The only copy of a value stays if its caller learns that the new one was
+			// refused.
+			if (!Outages.isOutage(ex) || (keepsOld && ex instanceof OverloadedException)) {
+				throw ex;
+			}
+			report(ex);
+			evictLater(key);
 			if (caller.strict() || this.failFast) {
 				throw ex;
 			}
@@ -583,7 +598,10 @@ report(ex); evictLater(key);
 	}
 
 	private void answered(@Nullable Throwable failure) {
-		if (failure == null || !Outages.isOutage(AtomixException.unwrap(failure))) { this.outage.answered(); } }
+		if (failure == null || !Outages.isOutage(AtomixException.unwrap(failure))) {
+			this.outage.answered();
+		}
+	}
 
 	/**
 	 * Returns what this cache has done on this node.

@@ -191,7 +191,7 @@ class AtomixCacheManagerTests {
 			assertThat(cache.<Integer>get("tea", () -> 4)).isEqualTo(4);
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
 			InvocationCache.Context<?, ?> context = new InvocationCache.Context<>(cache, cache.rules(), null, false,
-					false, false);
+					false, false, CacheStore.Reader.ANY);
 			Cache optional = new InvocationCache<>(context, null, null);
 			Cache reporting = new InvocationCache<>(context, CacheStore.Caller.STRICT, null);
 			assertThat(optional.get("tea")).isNull();

@@ -68,16 +68,19 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
@@ -387,7 +390,11 @@ class CacheRulesTests {
 	void localHitsShareTheirInvocation() {
 		CoherentCache cache = (CoherentCache) start(Kind.LOCAL).cache();
 		CacheableOperation operation = new CacheableOperation.Builder().build();
-		assertThat(cache.forOperation(operation)).isSameAs(cache.forOperation(operation));
+		CacheOperationInvocationContext<CacheableOperation> call = mock();
+		given(call.getOperation()).willReturn(operation);
+		given(call.getTarget()).willReturn(this);
+		given(call.getMethod()).willReturn(ClassUtils.getMethod(Object.class, "toString"));
+		assertThat(cache.forOperation(call)).isSameAs(cache.forOperation(call));
 	}
 
 	@Test

@@ -44,8 +44,8 @@ class CaffeineEntriesTests {
 					.weigher((key, value) -> weight)
 					.build());
 		cache.put("first", "content");
-		assertThat(new CaffeineEntries(cache, new KeyStamps(() -> 0, 0), cache.getNativeCache()).maxPendingValues())
-			.isEqualTo(kept);
+		assertThat(new CaffeineEntries(cache, new KeyStamps(() -> 0, 0, new KeyStamps.Recent()), cache.getNativeCache())
+			.maxPendingValues()).isEqualTo(kept);
 	}
 
 	@Test

@@ -183,7 +183,7 @@ class CoherentCacheManagerTests {
 	void valueThatIsEvictedWhileItIsMadeIsNotStored() {
 		for (Runnable eviction : List.<Runnable>of(() -> this.there.evict("tea"), this.cache::clear)) {
 			Supplier<Integer> overtaken = () -> {
-				eviction.run();
+				CompletableFuture.runAsync(eviction).join();
 				return 1;
 			};
 			this.here.get("tea", overtaken);

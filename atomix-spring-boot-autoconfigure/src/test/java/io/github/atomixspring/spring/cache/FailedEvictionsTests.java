@@ -25,6 +25,7 @@ import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.internal.bridge.CacheMap;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +64,26 @@ class FailedEvictionsTests {
 			this.attempts.add(attempt);
 			return attempt;
 		});
+	}
+
+	@Test
+	@Timeout(60)
+	void overloadIsAnOutage() throws InterruptedException {
+		Atomix atomix = TestAtomix.create().atomix();
+		willReturn(this.map).given(atomix).map(any(), any());
+		OverloadedException overload = new OverloadedException("Too many calls");
+		given(((CacheMap) this.map).write(any(), any())).willThrow(overload);
+		given(this.map.get(any())).willThrow(overload);
+		given(this.async.get(any())).willReturn(CompletableFuture.failedFuture(overload));
+		Cache cache = AtomixCacheManager.builder(atomix).build().getCache("prices");
+		assertThat(cache.get("tea")).isNull();
+		assertThat(cache.get("tea", () -> 1)).isOne();
+		assertThat(cache.retrieve("tea").join()).isNull();
+		assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(1)).join()).isOne();
+		cache.evict("tea");
+		cache.put("milk", 1);
+		this.attempts.take().complete(STALE);
+		this.attempts.take().complete(STALE);
 	}
 
 	@Test

@@ -20,14 +20,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.OneMember;
+import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,10 +46,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
@@ -159,7 +172,8 @@ class OutdatedReadsTests {
 	@EnumSource
 	void annotatedPutThatWasOvertakenOnlyEvicts(Kind kind) {
 		try (CachingInstance one = start(cluster.node(), kind)) {
-			one.prices().put("tea", () -> one.prices().put("tea", () -> 200) - OLD);
+			one.prices()
+				.put("tea", () -> CompletableFuture.supplyAsync(() -> one.prices().put("tea", () -> 200)).join() - OLD);
 			assertThat(one.cached("tea")).isNull();
 		}
 	}
@@ -170,10 +184,122 @@ class OutdatedReadsTests {
 				CacheRulesTests.Loading.class)) {
 			within(one, () -> {
 				CompletableFuture.runAsync(() -> one.cache().evict("tea")).join();
-				assertThat(one.cached("tea")).isOne();
+				assertThat(Stream.of("tea", "tea").map(one::cached)).containsOnly(1);
 			});
 			assertThat(one.cached("tea")).isEqualTo(2);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "LOCAL,false", "LOCAL,true", "SHARED,false", "SHARED,true" })
+	void outdatedLoadIsKeptForItsScopeUntilTheNextChange(Kind kind, boolean request) {
+		try (CachingInstance one = start(cluster.node(), kind, request ? Unit.class : Transactions.class);
+				CachingInstance other = start(client, kind)) {
+			List<BiFunction<Object, Supplier<Integer>, Integer>> loads = List.of(one.prices()::get, one.prices()::once,
+					(key, source) -> one.prices()
+						.future(key, () -> CompletableFuture.completedFuture(source.get()))
+						.join(),
+					(key, source) -> one.prices()
+						.futureOnce(key, () -> CompletableFuture.completedFuture(source.get()))
+						.join());
+			for (BiFunction<Object, Supplier<Integer>, Integer> load : loads) {
+				Object key = loads.indexOf(load);
+				AtomicInteger calls = new AtomicInteger();
+				within(one, () -> {
+					for (int round = 1; round <= 2; round++) {
+						CompletableFuture.runAsync(() -> other.cache().evict(key)).join();
+						assertThat(Stream.generate(() -> load.apply(key, calls::incrementAndGet)).limit(3))
+							.containsOnly(round);
+						assertThat(CompletableFuture.supplyAsync(() -> one.cached(key)).join()).isNull();
+					}
+				});
+				assertThat(load.apply(key, calls::incrementAndGet)).isEqualTo(3);
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void outdatedLoadIsNotUsedUnderALaterLock(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class)) {
+			within(one, () -> {
+				CompletableFuture.runAsync(one.cache()::clear).join();
+				one.prices().get("tea", () -> OLD);
+				Lock lock = cluster.node().lock(this.group);
+				lock.lock();
+				try {
+					assertThat(one.prices().get("tea", () -> 200)).isEqualTo(200);
+				}
+				finally {
+					lock.unlock();
+				}
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void requestIsNotOutdatedByItsOwnChanges(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Transactions.class)) {
+			TransactionTemplate transaction = new TransactionTemplate(
+					one.context().getBean(PlatformTransactionManager.class));
+			within(one, () -> {
+				CompletableFuture.runAsync(() -> one.cache().evict("foreign")).join();
+				transaction.executeWithoutResult((status) -> one.prices().clear());
+				one.prices().clear();
+				List.of("put", "put", "foreign").forEach((key) -> one.prices().put(key, () -> 1));
+				transaction.executeWithoutResult((status) -> one.prices().put("committed", () -> 1));
+				one.prices().get("loaded", () -> 1);
+			});
+			assertThat(Stream.of("put", "committed", "loaded", "foreign").map(one::cached)).containsExactly(1, 1, 1,
+					null);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void ownChangeOutdatesWhatMayComeFromAnOlderEntity(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class)) {
+			within(one, () -> {
+				EntityManagerFactoryUtils
+					.getTransactionalEntityManager(one.context().getBean(EntityManagerFactory.class))
+					.persist(new Price());
+				one.prices().clear();
+				one.prices().get("loaded", () -> OLD);
+				one.prices().put("put", () -> 1);
+			});
+			assertThat(Stream.of("loaded", "put").map(one::cached)).containsExactly(null, 1);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void evictionBeforeTheInvocationDoesNotCancelItsResult(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Reloads.class)) {
+			Reloads reloads = one.context().getBean(Reloads.class);
+			reloads.put("tea");
+			assertThat(one.cached("tea")).isOne();
+			reloads.load("milk");
+			assertThat(one.cached("milk")).isOne();
+			reloads.later("rice", CompletableFuture.completedFuture(1));
+			assertThat(one.cached("rice")).isOne();
+			// On an event loop, the next call on this thread would be somebody else's.
+			CompletableFuture<Integer> overtaken = new CompletableFuture<>();
+			reloads.later("salt", overtaken);
+			reloads.later("salt", new CompletableFuture<>());
+			overtaken.complete(OLD);
+			assertThat(one.cached("salt")).isNull();
+		}
+	}
+
+	@Test
+	void evictionsOfOtherKeysCancelNothing() {
+		AtomicLong clock = new AtomicLong();
+		KeyStamps stamps = new KeyStamps(clock::incrementAndGet, 0, new KeyStamps.Recent());
+		IntStream.range(0, 20_000).forEach((key) -> stamps.evict(key, 0));
+		assertThat(stamps.isUnchanged(-1, 0, null, 0)).isTrue();
+		stamps.evict(20_000, 0);
+		assertThat(stamps.isUnchanged(0, 0, null, 0)).as("a forgotten change").isFalse();
 	}
 
 	private CachingInstance start(Atomix node, Kind kind, Class<?>... beans) {
@@ -214,9 +340,37 @@ class OutdatedReadsTests {
 			LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
 			unit.setDataSource(new DriverManagerDataSource("jdbc:h2:mem:"));
 			unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-			unit.setManagedTypes(PersistenceManagedTypes.of());
+			unit.setManagedTypes(PersistenceManagedTypes.of(Price.class.getName()));
 			unit.setEntityManagerInitializer((entities) -> entities.setProperty("shop", "open"));
 			return unit;
+		}
+
+	}
+
+	@Entity
+	static class Price {
+
+		@Id
+		private long id = 1;
+
+	}
+
+	@CacheConfig(cacheNames = "prices")
+	static class Reloads {
+
+		@Caching(evict = @CacheEvict(allEntries = true, beforeInvocation = true), put = @CachePut)
+		Integer put(String key) {
+			return 1;
+		}
+
+		@Caching(evict = @CacheEvict(beforeInvocation = true), cacheable = @Cacheable)
+		Integer load(String key) {
+			return 1;
+		}
+
+		@Caching(evict = @CacheEvict(key = "#p0", beforeInvocation = true), put = @CachePut(key = "#p0"))
+		CompletableFuture<Integer> later(String key, CompletableFuture<Integer> result) {
+			return result;
 		}
 
 	}

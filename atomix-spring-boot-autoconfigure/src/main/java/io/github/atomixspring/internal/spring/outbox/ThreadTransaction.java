@@ -20,6 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.spring.work.SilentRollbacks;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -50,6 +51,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 	private int committedCalls;
 
 	private boolean hasCommitted;
+
+	private boolean silentlyRolledBack;
 
 	private boolean foreign;
 
@@ -177,13 +180,14 @@ final class ThreadTransaction implements TransactionSynchronization {
 	// listeners. A method that joins an ended transaction has no commit of its own.
 	@Override
 	public void beforeCompletion() {
+		this.silentlyRolledBack = SilentRollbacks.isImminent();
 		this.committedCalls = WorkTransactions.hasEnded() ? 0 : this.calls.size();
 	}
 
 	// Spring also calls this for a part of a JTA transaction that is still open.
 	@Override
 	public void afterCommit() {
-		this.hasCommitted = WorkTransactions.hasEnded();
+		this.hasCommitted = WorkTransactions.hasEnded() && !this.silentlyRolledBack;
 	}
 
 	@Override
@@ -196,7 +200,7 @@ final class ThreadTransaction implements TransactionSynchronization {
 			innermost.remove();
 		}
 		// The status is unknown for a method that has joined an ended transaction.
-		settle(status == STATUS_COMMITTED || this.hasCommitted);
+		settle((status == STATUS_COMMITTED && !this.silentlyRolledBack) || this.hasCommitted);
 	}
 
 	private void settle(boolean committed) {

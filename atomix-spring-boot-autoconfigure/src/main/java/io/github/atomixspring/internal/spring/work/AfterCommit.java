@@ -89,6 +89,11 @@ public final class AfterCommit {
 			this.undone |= !this.laterSavepoints.contains(savepoint);
 		}
 
+		@Override
+		public void beforeCompletion() {
+			this.undone |= SilentRollbacks.isImminent();
+		}
+
 		// A method that joins an ended transaction completes with an unknown status.
 		@Override
 		public void afterCommit() {
