@@ -46,7 +46,9 @@ public sealed interface Command extends Operation permits KeyTypeMessages.Note, 
 		TaskMessages.Leave, TaskMessages.Excuse, TaskMessages.SetAside, TaskControlMessages.Add,
 		TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause, TaskControlMessages.Import,
 		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, TransactionMessages.Fenced,
-		TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead, TaskSurveyMessages.Forget {
+		TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead, TaskSurveyMessages.Forget,
+		TaskGroupMessages.Submit, TaskGroupMessages.Forward, TaskGroupMessages.Import, TaskGroupMessages.Consume,
+		TaskGroupMessages.CancelAll, TaskGroupMessages.Pause, TaskGroupMessages.Resume {
 
 	/**
 	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.

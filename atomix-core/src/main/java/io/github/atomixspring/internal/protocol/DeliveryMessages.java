@@ -132,10 +132,9 @@ public final class DeliveryMessages {
 		}
 
 		long weight() {
-			return (this.attributes != null)
-					? TaskMessages.length(this.attributes.key()) + TaskMessages.length(this.attributes.orderingKey())
-							+ TaskMessages.length(this.attributes.headers())
-					: 0;
+			return (this.attributes != null) ? TaskMessages.length(this.attributes.key())
+					+ TaskMessages.length(this.attributes.orderingKey())
+					+ TaskMessages.length(this.attributes.headers()) + TaskMessages.length(this.attributes.group()) : 0;
 		}
 
 	}
@@ -148,15 +147,39 @@ public final class DeliveryMessages {
 	 * be on the way
 	 * @param dueAt when this attempt was due by the wall clock, or zero
 	 * @param excused its earlier deliveries that were no attempts, or null for none
+	 * @param belonging null if the task has no group, and cannot be canceled with others
 	 */
 	public record Attributes(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
-			@Nullable String orderingKey, @Nullable String headers, @OmitIfNull @Nullable Excused excused) {
+			@Nullable String orderingKey, @Nullable String headers, @OmitIfNull @Nullable Excused excused,
+			@OmitIfNull @Nullable Belonging belonging) {
 
 		/**
 		 * Stands for attributes that were left out.
 		 */
-		public static final Attributes NONE = new Attributes(null, false, 0, null, null, null, null);
+		public static final Attributes NONE = new Attributes(null, false, 0, null, null, null, null, null);
 
+		public @Nullable String group() {
+			return (this.belonging != null) ? this.belonging.group() : null;
+		}
+
+		/**
+		 * Returns whether the task has a group or an ordering key and has waited, so that
+		 * the cancellation of either may be on the way.
+		 */
+		public boolean cancelableWithOthers() {
+			return this.belonging != null && this.belonging.waited();
+		}
+
+	}
+
+	/**
+	 * What a task with a group or an ordering key has from
+	 * {@link FeatureLevel#TASK_GROUPS} on. A consumer of an earlier release skips it, and
+	 * runs the task like any other.
+	 *
+	 * @param waited whether an earlier command has submitted the task
+	 */
+	public record Belonging(@Nullable String group, boolean waited) {
 	}
 
 	/**

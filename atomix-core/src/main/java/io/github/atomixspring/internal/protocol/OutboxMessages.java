@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.protocol;
 import java.util.List;
 
 import io.github.atomixspring.internal.bridge.OutboxCall;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +56,28 @@ public final class OutboxMessages {
 	/**
 	 * An {@link OutboxCall} without its destination, and with a delay that is not
 	 * negative.
+	 *
+	 * @param task null for a cancellation of the key, or else of the ordering key or
+	 * group
+	 * @param group the group, which is not empty, or null for none
 	 */
 	public record Call(@Nullable String key, byte @Nullable [] task, long delay, long dueAt,
-			@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent) {
+			@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent,
+			@OmitIfNull @Nullable String group) {
+
+		public Call(@Nullable String key, byte @Nullable [] task, long delay, long dueAt, @Nullable String orderingKey,
+				@Nullable String headers, boolean ifAbsent) {
+			this(key, task, delay, dueAt, orderingKey, headers, ifAbsent, null);
+		}
+
+		/**
+		 * Returns the call that does what a {@link TaskGroupMessages.CancelAll} does. It
+		 * cannot cancel {@link TaskGroupMessages#UNGROUPED}.
+		 */
+		public static Call cancellationOf(Subset subset) {
+			return subset.isOrderingKey() ? new Call(null, null, 0, 0, subset.name(), null, false, null)
+					: new Call(null, null, 0, 0, null, null, false, subset.name());
+		}
 
 		public static Call of(OutboxCall call) {
 			return new Call(call.key(), call.content(), Math.max(0, call.delay()), call.dueAt(), call.orderingKey(),
@@ -65,11 +85,36 @@ public final class OutboxMessages {
 		}
 
 		/**
+		 * Returns the subset whose tasks this call cancels, or null if it does not.
+		 */
+		public @Nullable Subset canceled() {
+			if (this.task != null || this.key != null) {
+				return null;
+			}
+			if (this.orderingKey != null) {
+				return Subset.ofOrderingKey(this.orderingKey);
+			}
+			return (this.group != null) ? Subset.ofGroup(this.group) : null;
+		}
+
+		/**
+		 * Returns whether this call needs {@link FeatureLevel#TASK_GROUPS}.
+		 */
+		public boolean needsGroups() {
+			return this.group != null || canceled() != null;
+		}
+
+		/**
 		 * Returns the command that does the same outside an outbox.
 		 */
 		public Command toCommand(PrimitiveId queue) {
 			if (this.task == null) {
-				return new TaskMessages.Withdraw(queue, (this.key != null) ? this.key : "");
+				Subset canceled = canceled();
+				return (canceled != null) ? new TaskGroupMessages.CancelAll(queue, canceled)
+						: new TaskMessages.Withdraw(queue, (this.key != null) ? this.key : "");
+			}
+			if (this.group != null) {
+				return new TaskGroupMessages.Submit(queue, 0, false, this);
 			}
 			if (this.orderingKey != null || this.ifAbsent) {
 				return new TaskControlMessages.Add(queue, this);

@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query. Its answer is a {@link Result}.
  */
-public sealed interface Query extends Operation
-		permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room, KeyTypeMessages.Get,
-		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
-		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
-		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,
-		SetMessages.Contains, SetMessages.Size, SetMessages.Page, QueueMessages.Size, QueueMessages.Contains,
-		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
-		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
-		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page, TaskControlMessages.Find,
-		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find, TaskSurveyMessages.Take {
+public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
+		Query.Room, KeyTypeMessages.Get, LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size,
+		MapMessages.ContainsValue, MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info,
+		LongMessages.GetVersioned, DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get,
+		BarrierMessages.Info, SetMessages.Get, SetMessages.Contains, SetMessages.Size, SetMessages.Page,
+		QueueMessages.Size, QueueMessages.Contains, QueueMessages.Page, NavigableMapMessages.RangePage,
+		NavigableMapMessages.RangeSize, TreeMessages.Get, TreeMessages.Children, GroupMessages.Info,
+		MultimapMessages.Size, MultimapMessages.Contains, MultimapMessages.Page, MultimapMessages.Keys,
+		TaskMessages.Page, TaskControlMessages.Find, TaskControlMessages.Export, TaskControlMessages.Oldest,
+		TaskRecordMessages.Find, TaskSurveyMessages.Take, TaskGroupMessages.Size, TaskGroupMessages.Largest {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.
@@ -46,7 +46,7 @@ public sealed interface Query extends Operation
 	default boolean isMonitoring() {
 		return this instanceof ListSessions || this instanceof Inspect || this instanceof TaskMessages.Page
 				|| this instanceof TaskControlMessages.Find || this instanceof TaskRecordMessages.Find
-				|| this instanceof TaskSurveyMessages.Take
+				|| this instanceof TaskSurveyMessages.Take || this instanceof TaskGroupMessages.Largest
 				|| (this instanceof TaskMessages.Count count && count.monitoring());
 	}
 

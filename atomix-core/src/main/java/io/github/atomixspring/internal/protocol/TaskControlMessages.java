@@ -137,12 +137,18 @@ public final class TaskControlMessages {
 	 * Reads a page of whole tasks. Answers {@link Exported}.
 	 *
 	 * @param after the end of the previous page, or null for the first one
+	 * @param knowsGroups false from an earlier release, which would drop the groups. It
+	 * is refused if the queue has any
 	 */
 	@Kind(224)
-	public record Export(PrimitiveId target, @Nullable Cursor after) implements Query {
+	public record Export(PrimitiveId target, @Nullable Cursor after, boolean knowsGroups) implements Query {
 
 		public Export {
 			RequiredFields.check(target);
+		}
+
+		public Export(PrimitiveId target, @Nullable Cursor after) {
+			this(target, after, true);
 		}
 
 	}
@@ -213,7 +219,7 @@ public final class TaskControlMessages {
 		public long weight() {
 			byte[] content = this.call.task();
 			long characters = TaskMessages.length(this.call.key()) + TaskMessages.length(this.call.orderingKey())
-					+ ((this.failure != null) ? this.failure.length() : 0);
+					+ TaskMessages.length(this.call.group()) + ((this.failure != null) ? this.failure.length() : 0);
 			return FIXED_BYTES + 3 * characters + TaskMessages.length(this.call.headers())
 					+ ((content != null) ? content.length : 0);
 		}

@@ -476,14 +476,14 @@ public final class TaskMessages {
 	 * @param state the name of its {@code TaskState}, or null from an earlier release
 	 */
 	public record Listed(long id, @Nullable String key, byte[] preview, int size, int deliveries, long dueAt,
-			@Nullable Failure failure, @Nullable String state, @Nullable String orderingKey) {
+			@Nullable Failure failure, @Nullable String state, @Nullable String orderingKey, @Nullable String group) {
 
 		public Listed {
 			RequiredFields.check(preview);
 		}
 
 		long weight() {
-			return this.preview.length + length(this.key) + length(this.orderingKey)
+			return this.preview.length + length(this.key) + length(this.orderingKey) + length(this.group)
 					+ ((this.failure != null) ? this.failure.length() : 0);
 		}
 
@@ -517,11 +517,16 @@ public final class TaskMessages {
 	 * @param blockedKeys the ordering keys that dead tasks hold
 	 * @param retrying the pending, delayed and running tasks that were attempted before
 	 * @param failing those of them that keep failing
+	 * @param groups the groups that have tasks or a pause, not counting the tasks without
+	 * a group
+	 * @param pausedGroups the groups that are paused, which those tasks can be too
+	 * @param filler null unless nine tenths of the capacity are used, and an ordering key
+	 * or a group has more than a tenth, so that its tasks are refused
 	 */
 	@Kind(72)
 	public record Counts(long pending, long running, long completed, int consumers, long delayed, long dead,
-			boolean paused, int clusterConcurrency, long blockedKeys, long capacity, long retrying,
-			long failing) implements Result {
+			boolean paused, int clusterConcurrency, long blockedKeys, long capacity, long retrying, long failing,
+			int groups, int pausedGroups, TaskGroupMessages.@Nullable Filler filler) implements Result {
 
 	}
 

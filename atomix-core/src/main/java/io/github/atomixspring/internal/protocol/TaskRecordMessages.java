@@ -76,7 +76,8 @@ public final class TaskRecordMessages {
 		@Override
 		public long weight() {
 			return this.tasks.stream()
-				.mapToLong((task) -> TaskMessages.length(task.key()) + task.instance().length())
+				.mapToLong((task) -> TaskMessages.length(task.key()) + TaskMessages.length(task.group())
+						+ task.instance().length())
 				.sum();
 		}
 
@@ -87,11 +88,13 @@ public final class TaskRecordMessages {
 	 * they are not known.
 	 *
 	 * @param outcome the name of a {@code FinishedTask.Outcome}
+	 * @param deliveries how often it was assigned, also before an operator retried it
 	 * @param instance the node whose command has caused the outcome
 	 * @param keptSince the replicated time from which the retention counts
+	 * @param extras null unless it has a group, or was retried by an operator
 	 */
 	public record Finished(long id, @Nullable String key, String outcome, int deliveries, long submittedAt,
-			long startedAt, long finishedAt, String instance, long keptSince) {
+			long startedAt, long finishedAt, String instance, long keptSince, @OmitIfNull @Nullable Extras extras) {
 
 		/**
 		 * A consumer has completed the task.
@@ -99,7 +102,7 @@ public final class TaskRecordMessages {
 		public static final String COMPLETED = "COMPLETED";
 
 		/**
-		 * The task was withdrawn by its key.
+		 * The task was withdrawn by its key, or with its ordering key or group.
 		 */
 		public static final String CANCELED = "CANCELED";
 
@@ -123,9 +126,26 @@ public final class TaskRecordMessages {
 		 */
 		public Finished interned() {
 			return new Finished(this.id, this.key, this.outcome.intern(), this.deliveries, this.submittedAt,
-					this.startedAt, this.finishedAt, this.instance.intern(), this.keptSince);
+					this.startedAt, this.finishedAt, this.instance.intern(), this.keptSince, this.extras);
 		}
 
+		public @Nullable String group() {
+			return (this.extras != null) ? this.extras.group() : null;
+		}
+
+		/**
+		 * Returns how often an operator has retried the task when it was dead.
+		 */
+		public int retries() {
+			return (this.extras != null) ? this.extras.retries() : 0;
+		}
+
+	}
+
+	/**
+	 * What a record can have from {@link FeatureLevel#TASK_GROUPS} on.
+	 */
+	public record Extras(@Nullable String group, int retries) {
 	}
 
 }

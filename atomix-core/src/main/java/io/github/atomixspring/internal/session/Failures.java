@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.bridge.ShareExceededException;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.AtomixException;
@@ -44,7 +45,8 @@ final class Failures {
 	static AtomixException toException(Result.Failure failure) {
 		ErrorCode code = ErrorCode.ofCode(failure.code());
 		if (code == ErrorCode.LIMIT) {
-			return new LimitExceededException(failure.message());
+			return (failure.closed() != null) ? new ShareExceededException(failure.message(), failure.closed().name(),
+					failure.closed().isOrderingKey()) : new LimitExceededException(failure.message());
 		}
 		if (code == ErrorCode.STORAGE) {
 			return new InsufficientStorageException(failure.message());

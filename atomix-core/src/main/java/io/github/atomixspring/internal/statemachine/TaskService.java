@@ -380,7 +380,7 @@ final class TaskService extends Service {
 	private void record(QueuedTask task, long startedAt, @Nullable Ending ending, Context context) {
 		if (ending != null) {
 			Finished finished = new Finished(task.id(), task.key(), ending.outcome(), task.deliveries(),
-					task.submittedAt(), startedAt, ending.time(), ending.instance(), context.time());
+					task.submittedAt(), startedAt, ending.time(), ending.instance(), context.time(), null);
 			context.finishedTasks().add(id(), finished, maxRecords(), retention());
 		}
 	}
@@ -503,7 +503,7 @@ final class TaskService extends Service {
 		return new Assignment(token, task.id(), task.deliveries(),
 				(context.level() >= FeatureLevel.TASK_CONTROL)
 						? new DeliveryMessages.Attributes(task.suspicion(), cancelable, task.dueAt(), task.key(),
-								task.orderingKey(), task.headers(), DeliveryMessages.Excused.of(task.excused()))
+								task.orderingKey(), task.headers(), DeliveryMessages.Excused.of(task.excused()), null)
 						: null);
 	}
 
@@ -822,7 +822,7 @@ final class TaskService extends Service {
 			return new TaskMessages.Counts(this.backlog.pendingCount(), this.running.size(), this.completed,
 					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size(), this.paused,
 					this.clusterConcurrency, this.backlog.blockedKeys(), capacity(), retries.retrying(),
-					retries.failing());
+					retries.failing(), 0, 0, null);
 		}
 		if (query instanceof TaskMessages.Page page) {
 			return TaskListings.page(page, this.backlog, this.running.values().stream().map(Running::task));

@@ -86,7 +86,7 @@ class FinishedTasksTests {
 		assertThat(find(MAILS, "order-1")).isEmpty();
 		this.log.submit(this.mailer, new TaskMessages.Settle(MAILS, token(), true));
 		Finished expected = new Finished(id, "order-1", Finished.COMPLETED, 2, StateLog.EPOCH, StateLog.EPOCH + 110,
-				StateLog.EPOCH + 115, "mailer", 115);
+				StateLog.EPOCH + 115, "mailer", 115, null);
 		assertThat(find(MAILS, "order-1")).containsExactly(expected);
 		assertThat(read(this.log, new TaskRecordMessages.Find(MAILS, null, id))).containsExactly(expected);
 		assertThat(find(queue("other"), "order-1")).isEmpty();

@@ -211,7 +211,7 @@ class OrderedTaskModelTests {
 		long blocked = in(State.DEAD).stream().filter((task) -> task.line != null).count();
 		assertThat(counts()).isEqualTo(new TaskMessages.Counts(in(State.PENDING).size(), in(State.RUNNING).size(),
 				counts().completed(), this.consumers.size(), in(State.DELAYED).size(), in(State.DEAD).size(),
-				this.paused, limit(), blocked, TaskMessages.DEFAULT_CAPACITY, retrying.size(), failing));
+				this.paused, limit(), blocked, TaskMessages.DEFAULT_CAPACITY, retrying.size(), failing, 0, 0, null));
 		if (in(State.RUNNING).size() < PARALLELISM * this.consumers.size()) {
 			// A suspect may have to wait for another one.
 			assertThat(in(State.PENDING))

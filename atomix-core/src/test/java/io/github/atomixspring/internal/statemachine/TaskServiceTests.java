@@ -236,8 +236,8 @@ class TaskServiceTests {
 		settle(first, ofFirst.get(1), true);
 		assertThat(assigned(first).keySet()).containsExactly(4);
 		assertThat(events(producer)).containsExactly(ended(1, Receipt.DONE));
-		assertThat(counts())
-			.isEqualTo(new TaskMessages.Counts(1, 3, 1, 2, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY, 0, 0));
+		assertThat(counts()).isEqualTo(new TaskMessages.Counts(1, 3, 1, 2, 0, 0, false, 0, 0,
+				TaskMessages.DEFAULT_CAPACITY, 0, 0, 0, 0, null));
 	}
 
 	@Test
@@ -366,8 +366,8 @@ class TaskServiceTests {
 		String digest = this.log.digest();
 		this.log.restart();
 		assertThat(this.log.digest()).isEqualTo(digest);
-		assertThat(counts()).isEqualTo(
-				new TaskMessages.Counts(2_480, 20, 0, 1, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY, 0, 0));
+		assertThat(counts()).isEqualTo(new TaskMessages.Counts(2_480, 20, 0, 1, 0, 0, false, 0, 0,
+				TaskMessages.DEFAULT_CAPACITY, 0, 0, 0, 0, null));
 	}
 
 	/**
@@ -438,7 +438,7 @@ class TaskServiceTests {
 
 		TaskMessages.Counts counts(long retrying, long failing) {
 			return new TaskMessages.Counts(this.waiting.size(), this.running.size(), this.completed, this.free.size(),
-					0, 0, false, 0, 0, CAPACITY, retrying, failing);
+					0, 0, false, 0, 0, CAPACITY, retrying, failing, 0, 0, null);
 		}
 
 		Receipt submit(long session, long request, boolean awaited, byte[] content) {
