@@ -57,6 +57,9 @@ class ClusterConcurrencyLimitBeanPostProcessor
 
 	private static final int MAX_NAME_LENGTH = 200;
 
+	private static final String FOR_EACH_VALUE = "For a limit for each tenant or endpoint, submit the work as tasks "
+			+ "of a group, and set @TaskListener(groupConcurrency). For one call at a time, use @Locked or an ordering key";
+
 	private static final Log logger = LogFactory.getLog(ClusterConcurrencyLimitBeanPostProcessor.class);
 
 	private final Supplier<Duration> defaultMaxWait;
@@ -92,9 +95,13 @@ class ClusterConcurrencyLimitBeanPostProcessor
 		if (name.isBlank() || name.length() > MAX_NAME_LENGTH || name.contains("#{")) {
 			throw new InvalidAnnotationException("The name of " + method.describe() + " is '" + name + "'",
 					"Choose a name of 1 to " + MAX_NAME_LENGTH + " characters without #{...}: the cluster keeps "
-							+ "each name permanently");
+							+ "each name permanently" + (name.contains("#{") ? ". " + FOR_EACH_VALUE : ""));
 		}
 		NameTemplate.refuseParameters(method, "limit", name);
+		if (resolve(method, "limitString", annotation.limitString()).contains("#{")) {
+			throw new InvalidAnnotationException("The limitString of " + method.describe() + " has an expression",
+					"Use a number or a placeholder. " + FOR_EACH_VALUE);
+		}
 		requireKnownEnd(method);
 		int limit = limit(method);
 		requireOneSize(method, (each) -> "'" + name(each) + "'", this::limit);

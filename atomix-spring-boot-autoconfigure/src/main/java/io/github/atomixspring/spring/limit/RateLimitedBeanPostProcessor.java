@@ -106,14 +106,17 @@ class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLi
 		String name = name(method);
 		NameTemplate names = NameTemplate.parse(method, name, beanFactory());
 		Rate rate = rate(method);
-		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
+		if (!isPerCall(method)) {
+			requireOneSize(method, this::identity, this::rate);
+		}
 		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),
 				Duration.ZERO);
 		BrokerListeners.checkRate(method, maxWait, rate.period()).ifPresent(this::warn);
-		LimiterKey key = new LimiterKey(rate, names.isConstant());
+		// One limiter serves all the numbers that calls bring, and its own is not used.
+		LimiterKey key = new LimiterKey(isPerCall(method) ? Rate.of(1, rate.period()) : rate, names.isConstant());
 		LimitBypass bypass = new LimitBypass(method.annotation().failOpen(), "rate", name, this.atomix, this.observer);
-		return new RateLimitedMethod(List.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait,
-				() -> limiter(key), this.observer, bypass)));
+		return new RateLimitedMethod(List.of(new RateLimitedMethod.Limit(method, name, names, methodRate(method, rate),
+				maxWait, () -> limiter(key), this.observer, bypass)));
 	}
 
 	@Override
@@ -125,9 +128,35 @@ class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLi
 		return resolve(method, "name", method.annotation().name());
 	}
 
+	private String limitString(GuardedMethod<RateLimited> method) {
+		return resolve(method, "limitString", method.annotation().limitString()).strip();
+	}
+
+	private boolean isPerCall(GuardedMethod<RateLimited> method) {
+		return limitString(method).contains("#{");
+	}
+
+	// A refresh can turn the number of another method into an expression.
+	private String identity(GuardedMethod<RateLimited> method) {
+		return isPerCall(method) ? "" : "'" + name(method) + "' with the period " + rate(method).period();
+	}
+
+	private MethodRate methodRate(GuardedMethod<RateLimited> method, Rate rate) {
+		if (!isPerCall(method)) {
+			return new MethodRate.Fixed(rate);
+		}
+		String limit = limitString(method);
+		return new MethodRate.PerCall(method, limit, NameTemplate.parse(method, "limitString", limit, beanFactory()),
+				rate.period(), method.annotation().blockSize());
+	}
+
+	/**
+	 * Returns the rate of a method, or the greatest one if each call brings its own
+	 * limit.
+	 */
 	private Rate rate(GuardedMethod<RateLimited> method) {
 		RateLimited annotation = method.annotation();
-		int limit = limit(method, annotation.limit(), annotation.limitString());
+		int limit = isPerCall(method) ? Integer.MAX_VALUE : limit(method, annotation.limit(), annotation.limitString());
 		Duration period = Objects.requireNonNullElse(duration(method, "period", annotation.period()), Duration.ZERO);
 		try {
 			return (annotation.blockSize() != 0) ? new Rate(limit, period, annotation.blockSize())

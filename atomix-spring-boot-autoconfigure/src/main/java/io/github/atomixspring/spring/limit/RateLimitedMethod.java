@@ -107,7 +107,7 @@ final class RateLimitedMethod {
 	private List<Request> requests(MethodInvocation invocation) {
 		return this.limits.stream()
 			.map((limit) -> new Request(limit, limit.limiter().get(), limit.names().evaluate(invocation.getArguments()),
-					null))
+					limit.rate().of(invocation.getArguments()), null))
 			.toList();
 	}
 
@@ -158,7 +158,7 @@ final class RateLimitedMethod {
 				answer.completeExceptionally(ex);
 			}
 			else {
-				answer.complete(request.limit().rejection(reservation.decision(), request.name()));
+				answer.complete(request.limit().rejection(reservation.decision(), request.name(), request.rate()));
 			}
 		});
 	}
@@ -174,11 +174,15 @@ final class RateLimitedMethod {
 	 * @param observer is told of each call
 	 * @param bypass decides while the cluster is unavailable
 	 */
-	record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, Rate rate, Duration maxWait,
+	record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, MethodRate rate, Duration maxWait,
 			Supplier<RateLimiter> limiter, LimitObserver observer, LimitBypass bypass) {
 
 		String describe() {
-			return "the limit '" + this.name + "' of " + this.rate.limit() + " calls in "
+			return describe(this.rate.limit());
+		}
+
+		private String describe(String calls) {
+			return "the limit '" + this.name + "' of " + calls + " calls in "
 					+ DurationFormatterUtils.print(this.rate.period(), DurationFormat.Style.COMPOSITE);
 		}
 
@@ -186,13 +190,14 @@ final class RateLimitedMethod {
 			this.observer.onCall("rate", this.name, permitted);
 		}
 
-		LimitAnswer rejection(RateDecision decision, String evaluatedName) {
+		LimitAnswer rejection(RateDecision decision, String evaluatedName, Rate evaluatedRate) {
 			String reason = (decision.outcome() == RateDecision.Outcome.TOO_MANY_NAMES)
 					? " cannot track a new name, because the cluster already has as many as "
 							+ "'atomix.limits.max-names' allows"
 					: " is reached";
-			return new LimitAnswer.Rejection(() -> report(false), this.guarded, describe() + reason,
-					decision.retryAfter(), this.names.isConstant() ? null : evaluatedName);
+			return new LimitAnswer.Rejection(() -> report(false), this.guarded,
+					describe(Integer.toString(evaluatedRate.limit())) + reason, decision.retryAfter(),
+					this.names.isConstant() ? null : evaluatedName);
 		}
 
 	}
@@ -215,7 +220,8 @@ final class RateLimitedMethod {
 		}
 
 		Request again() {
-			return new Request(this.request.limit(), this.request.limiter(), this.request.name(), this);
+			return new Request(this.request.limit(), this.request.limiter(), this.request.name(), this.request.rate(),
+					this);
 		}
 
 		void giveBack() {
@@ -249,7 +255,7 @@ final class RateLimitedMethod {
 	 *
 	 * @param earlier how it has passed that limit before it waited, or null
 	 */
-	private record Request(Limit limit, RateLimiter limiter, String name, @Nullable PassedLimit earlier) {
+	private record Request(Limit limit, RateLimiter limiter, String name, Rate rate, @Nullable PassedLimit earlier) {
 
 		LimitAnswer.@Nullable Permit unasked() {
 			return (this.earlier != null && this.earlier.bypass() != null) ? this.earlier.bypass()
@@ -257,7 +263,7 @@ final class RateLimitedMethod {
 		}
 
 		CompletableFuture<RateReservation> reserve(boolean awaited) {
-			return this.limiter.reserve(this.name, this.limit.maxWait(),
+			return this.limiter.reserve(this.name, this.rate, this.limit.maxWait(),
 					(this.earlier != null) ? this.earlier.reservation() : null, awaited);
 		}
 

@@ -79,13 +79,13 @@ public final class RateLimiter {
 	 * In the order of their last use. Also the monitor for all of them, which is not held
 	 * while futures complete.
 	 */
-	private final Map<Long, PermitCache> caches = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<CacheKey, PermitCache> caches = new LinkedHashMap<>(16, 0.75f, true);
 
 	private final Scheduler scheduler;
 
 	private final SlidingWindow window;
 
-	private final int blockSize;
+	private final Rate rate;
 
 	private final long period;
 
@@ -121,8 +121,8 @@ public final class RateLimiter {
 		this.maxCaches = maxCaches;
 		this.scheduler = Schedulers.of(atomix);
 		this.swept = this.scheduler.nanoTime();
-		this.window = new SlidingWindow(atomix, rate, budget);
-		this.blockSize = rate.blockSize();
+		this.window = new SlidingWindow(atomix, rate.period(), budget);
+		this.rate = rate;
 		this.period = rate.period().toNanos();
 		this.pause = Math.max(MIN_PAUSE, Math.min(MAX_PAUSE, this.period / POLLS_PER_PERIOD));
 	}
@@ -167,7 +167,7 @@ public final class RateLimiter {
 	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateReservation> reserve(String name, Duration maxWait) {
-		return reserve(name, maxWait, null, false);
+		return reserve(name, this.rate, maxWait, null, false);
 	}
 
 	/**
@@ -181,24 +181,25 @@ public final class RateLimiter {
 	 * @return a future of the new reservation, as from {@link #reserve}
 	 */
 	public CompletableFuture<RateReservation> renew(String name, RateReservation reservation, Duration maxWait) {
-		return reserve(name, maxWait, reservation, false);
+		return reserve(name, this.rate, maxWait, reservation, false);
 	}
 
 	/**
 	 * Reserves a permit, or renews one.
+	 * @param ofCall the rate that applies to this call, with the period of this limiter
 	 * @param earlier the reservation to renew, or null
 	 * @param awaited whether the answer only wakes a blocked thread, so that it needs no
 	 * thread for callbacks
 	 */
-	CompletableFuture<RateReservation> reserve(String name, Duration maxWait, @Nullable RateReservation earlier,
-			boolean awaited) {
+	CompletableFuture<RateReservation> reserve(String name, Rate ofCall, Duration maxWait,
+			@Nullable RateReservation earlier, boolean awaited) {
 		RateReservation.Permit old = (earlier != null) ? earlier.take() : null;
 		if (old != null && this.scheduler.nanoTime() - old.granted() < this.period / FRESH_PART) {
 			return CompletableFuture.completedFuture(new RateReservation(RateDecision.PERMITTED, old));
 		}
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
-		long key = this.window.key(name);
+		CacheKey key = new CacheKey(this.window.key(name), ofCall);
 		Waiter waiter = new Waiter(!maxWait.isZero(), awaited);
 		PermitCache cache;
 		boolean first;
@@ -244,7 +245,7 @@ public final class RateLimiter {
 	 * @param name the name of the limit that granted the permit
 	 */
 	public void giveBack(String name) {
-		long key = this.window.key(name);
+		CacheKey key = new CacheKey(this.window.key(name), this.rate);
 		synchronized (this.caches) {
 			PermitCache cache = this.caches.get(key);
 			if (cache != null && cache.granted > 0) {
@@ -257,8 +258,8 @@ public final class RateLimiter {
 	private void giveBack(PermitCache cache, long fetched, boolean reusable) {
 		synchronized (this.caches) {
 			if (cache.returned == null) {
-				cache.returned = new ReturnedPermits(this.window, cache.key, this.period, this.blockSize,
-						this.scheduler, () -> forgetRejection(cache));
+				cache.returned = new ReturnedPermits(this.window, cache.key.entry(), this.period,
+						cache.key.rate().blockSize(), this.scheduler, () -> forgetRejection(cache));
 			}
 			cache.granted--;
 			if (!cache.returned.add(fetched, reusable)) {
@@ -378,19 +379,22 @@ public final class RateLimiter {
 				cache.demand = 0;
 			}
 			cache.fetched = this.scheduler.nanoTime();
-			wanted = nextBlockSize(cache.demand);
+			wanted = nextBlockSize(cache.key.rate(), cache.demand);
 			exhausted = !cache.decision.isPermitted() && age(cache) < cache.decision.retryAfter().toNanos();
 		}
-		return this.window.take(name, cache.key, wanted, exhausted);
+		return this.window.take(name, cache.key.entry(), cache.key.rate().limit(), wanted, exhausted);
 	}
 
-	// Other instances cannot use what is left of a block, and an eviction loses it.
-	private int nextBlockSize(int demand) {
-		if (this.caches.size() <= FEW_NAMES) {
-			return this.blockSize;
+	// Other instances cannot use what is left of a block, and an eviction loses it. So
+	// does
+	// a change of the limit, which may come with each call that brings its own.
+	private int nextBlockSize(Rate ofCall, int demand) {
+		boolean fixed = ofCall.equals(this.rate);
+		if (fixed && this.caches.size() <= FEW_NAMES) {
+			return ofCall.blockSize();
 		}
-		long growth = (this.caches.size() < this.maxCaches) ? GROWTH : 1;
-		return (demand <= 1) ? 1 : (int) Math.min(this.blockSize, growth * demand);
+		long growth = (fixed && this.caches.size() < this.maxCaches) ? GROWTH : 1;
+		return (demand <= 1) ? 1 : (int) Math.min(ofCall.blockSize(), growth * demand);
 	}
 
 	private void distribute(String name, PermitCache cache, SlidingWindow.Block block) {
@@ -398,7 +402,7 @@ public final class RateLimiter {
 		boolean more;
 		synchronized (this.caches) {
 			cache.permits = block.permits();
-			cache.demand = Math.min(this.blockSize, cache.demand + block.permits());
+			cache.demand = Math.min(cache.key.rate().blockSize(), cache.demand + block.permits());
 			cache.decision = block.decision();
 			cache.refilled = this.scheduler.nanoTime();
 			cache.waiters.removeIf((waiter) -> waiter.answer.isDone());
@@ -459,13 +463,22 @@ public final class RateLimiter {
 	}
 
 	/**
+	 * Names a cache. The calls of a name share one count in the cluster, but a permit or
+	 * a rejection only holds for the limit with which it was asked for.
+	 *
+	 * @param entry the key of that count
+	 */
+	private record CacheKey(long entry, Rate rate) {
+	}
+
+	/**
 	 * What this node has of one limit: the rest of a block or waiters, never both.
 	 */
 	private static final class PermitCache {
 
 		private final Deque<Waiter> waiters = new ArrayDeque<>(1);
 
-		private final long key;
+		private final CacheKey key;
 
 		private int permits;
 
@@ -491,7 +504,7 @@ public final class RateLimiter {
 
 		private long refilled;
 
-		PermitCache(long key) {
+		PermitCache(CacheKey key) {
 			this.key = key;
 		}
 

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.limit;
 
+import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ import io.github.atomixspring.spring.annotation.RateLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -48,6 +50,7 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
  * Tests limits with refreshes, short waits, caches and mistakes.
@@ -82,6 +85,52 @@ class LimitAnnotationsTests {
 	private static void refresh(ConfigurableApplicationContext context, String property) {
 		TestPropertyValues.of(property).applyTo(context);
 		context.publishEvent(new EnvironmentChangeEvent(Set.of("limit")));
+	}
+
+	@Test
+	void eachCallIsCheckedAgainstItsOwnLimit() {
+		this.runner.withBean("plans", Plans.class).run((context) -> {
+			Plans plans = context.getBean(Plans.class);
+			assertThat(SeveralGuardsTests.permitted(5, (i) -> plans.call("ann", 2))).isEqualTo(2);
+			assertThat(SeveralGuardsTests.permitted(5, (i) -> plans.call("bob", 3L))).isEqualTo(3);
+			assertThat(SeveralGuardsTests.permitted(5, (i) -> plans.sameName("ann", 5))).isEqualTo(3);
+			plans.call("ann", Integer.MAX_VALUE);
+			assertThatExceptionOfType(PermitNotAcquiredException.class).isThrownBy(() -> plans.call("ann", "6"))
+				.withMessageContaining("6 calls");
+			plans.call("ann", 7.0);
+			assertThat(SeveralGuardsTests.permitted(5, (i) -> plans.fromABean())).isEqualTo(4);
+		});
+	}
+
+	@Test
+	void limitThatChangesWithEachCallWastesNoPermits() {
+		this.runner.withBean("plans", Plans.class).run((context) -> {
+			Plans plans = context.getBean(Plans.class);
+			assertThat(SeveralGuardsTests.permitted(30, (i) -> plans.inBlocks(200 + i))).isEqualTo(30);
+			assertThat(SeveralGuardsTests.permitted(80, (i) -> plans.inBlocks(100))).isEqualTo(70);
+		});
+	}
+
+	@Test
+	void badLimitFailsTheCall() {
+		this.runner.withBean("plans", Plans.class).run((context) -> {
+			for (Object limit : Arrays.asList(0, -1, 2.5, 1L << 31, "secret", null)) {
+				assertThatIllegalArgumentException().isThrownBy(() -> context.getBean(Plans.class).call("ann", limit))
+					.withMessageContainingAll("limitString", "#limit", "call")
+					.withMessageNotContaining("secret");
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "calls=#{#plann}, parameter", "slots=#{#plan}, groupConcurrency", "pool=#{#plan}, groupConcurrency" })
+	void expressionThatCannotWorkFailsTheStart(String property, String action) {
+		this.runner.withBean(Mistaken.class).run((context) -> assertThat(context).hasNotFailed());
+		this.runner.withBean(Mistaken.class)
+			.withPropertyValues(property)
+			.run((context) -> assertThat(context).getFailure()
+				.isInstanceOfSatisfying(InvalidAnnotationException.class,
+						(failure) -> assertThat(failure.getAction()).contains(action)));
 	}
 
 	@Test
@@ -154,6 +203,39 @@ class LimitAnnotationsTests {
 		@ClusterConcurrencyLimit(name = "${id}", limitString = "${limit}", maxWait = "0")
 		String nested(Supplier<String> work) {
 			return work.get();
+		}
+
+	}
+
+	public static class Plans {
+
+		public int basic() {
+			return 4;
+		}
+
+		@RateLimited(name = "${id}-#{#tenant}", limitString = "#{#limit}", period = "1h")
+		void call(String tenant, Object limit) {
+		}
+
+		@RateLimited(name = "${id}-#{#tenant}", limitString = "#{#calls}", period = "1h")
+		void sameName(String tenant, int calls) {
+		}
+
+		@RateLimited(name = "${id}", limitString = "#{@plans.basic()}", period = "1h")
+		void fromABean() {
+		}
+
+		@RateLimited(name = "${id}-blocks", limitString = "#{#limit}", period = "1h", blockSize = 10)
+		void inBlocks(int limit) {
+		}
+
+	}
+
+	static class Mistaken {
+
+		@RateLimited(name = "${id}", limitString = "${calls:1}")
+		@ClusterConcurrencyLimit(name = "${pool:reports}", limitString = "${slots:1}")
+		void call(int plan) {
 		}
 
 	}
