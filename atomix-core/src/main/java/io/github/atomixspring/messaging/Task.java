@@ -26,7 +26,13 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Instead of {@link #fail()}, you can call {@link #retryAfter} to choose the pause
  * yourself, or {@link #deadLetter} to give up. On the last attempt of a
- * {@code @TaskListener}, {@code retryAfter} gives up too. None of these calls blocks.
+ * {@code @TaskListener}, {@code retryAfter} gives up too. For a pause that is no failure,
+ * call {@link #postpone}. None of these calls blocks.
+ * <p>
+ * If a listener with an error handler fails its last attempt through this interface, the
+ * task is only given up when the method has ended and the handler has been told. While
+ * the method runs, the future of such a call does not wait for that. It only tells
+ * whether the task {@linkplain #isHeld() was held}.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -58,11 +64,20 @@ public interface Task<T> {
 	T value();
 
 	/**
-	 * Returns how often the task has been delivered, including this time. A run that an
-	 * outage of the cluster has failed counts too, although it uses up no attempt.
+	 * Returns how often the task has been delivered, including this time. Runs that have
+	 * used up no {@linkplain #attempt() attempt} count too.
 	 * @return the number, at least 1
 	 */
 	int deliveryCount();
+
+	/**
+	 * Returns the number of this attempt, to which {@code maxAttempts} and the backoff of
+	 * a listener refer. It stays the same after a run that has {@linkplain #postpone
+	 * postponed} the task, or that an outage of the cluster has failed. It begins again
+	 * when an operator retries the dead task.
+	 * @return the number, at least 1
+	 */
+	int attempt();
 
 	/**
 	 * Returns the fencing token of this delivery: greater than those of all deliveries of
@@ -84,8 +99,8 @@ public interface Task<T> {
 
 	/**
 	 * Acknowledges that the task is done. Does not wait for the cluster, and is retried
-	 * until the cluster has confirmed it. Only the first call of this method or of one
-	 * that reports a failure counts.
+	 * until the cluster has confirmed it. Only the first call that completes, fails or
+	 * postpones the task counts.
 	 * @return a future of whether the cluster accepted the call from this consumer. It is
 	 * false if the task had gone to another consumer, which will process it again, or had
 	 * already been completed or failed. It fails with
@@ -110,6 +125,22 @@ public interface Task<T> {
 	 * @return as for {@link #complete()}
 	 */
 	CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure);
+
+	/**
+	 * Gives the task back to be delivered again after a pause, for example because a
+	 * server has answered with {@code Retry-After}. That is no failure: it uses up no
+	 * attempt, not even the last one, and does not lengthen later pauses. The task keeps
+	 * its ordering key, so the tasks behind it wait too. Nothing limits how often a task
+	 * is postponed.
+	 * <p>
+	 * The call takes effect at once, so return right after it. The task is then not
+	 * acknowledged automatically. The transaction of a listener commits as usual, unless
+	 * the listener has {@code exactlyOnce}, which rolls it back.
+	 * @param pause the least time before the next delivery. If it is not positive, the
+	 * task only lets those that are pending go first
+	 * @return as for {@link #complete()}
+	 */
+	CompletableFuture<Boolean> postpone(Duration pause);
 
 	/**
 	 * Reports that the task has failed for good. It stays in the dead-letter queue until

@@ -79,9 +79,42 @@ class TaskDeliveryTests {
 		last().postpone(SECOND, Duration.ZERO);
 		cluster.advance(SECOND.multipliedBy(2));
 		assertThat(this.received).map(Task::deliveryCount).containsExactly(1, 2, 2);
-		assertThat(last().excusedDeliveries()).isOne();
+		assertThat(this.received.getLast().attempt()).isOne();
 		last().postpone(SECOND, Duration.ZERO);
 		assertThat(queue.cancel("order")).isFalse();
+	}
+
+	@Test
+	void postponedTaskKeepsItsAttemptAndItsOrderingKey() {
+		FakeCluster cluster = new FakeCluster();
+		DistributedTaskQueue<String> queue = open(cluster.connect("n1"));
+		queue.inOrder("endpoint").submit("first");
+		queue.inOrder("endpoint").submit("second");
+		queue.consume(ConsumerOptions.parallel(2), (task) -> {
+			this.received.add(task);
+			if (task.value().equals("first") && task.deliveryCount() < 3) {
+				task.postpone(SECOND.multipliedBy(5));
+			}
+		});
+		cluster.advance(SECOND.multipliedBy(4));
+		assertThat(this.received).hasSize(1);
+		cluster.advance(SECOND.multipliedBy(2));
+		cluster.advance(SECOND.multipliedBy(6));
+		assertThat(this.received).map(Task::value).containsExactly("first", "first", "first", "second");
+		assertThat(this.received).map(Task::attempt).containsOnly(1);
+	}
+
+	@Test
+	void taskThatIsPostponedToThePastLetsOthersGoFirst() {
+		FakeCluster cluster = new FakeCluster();
+		DistributedTaskQueue<String> queue = open(cluster.connect("n1"));
+		queue.submit("first");
+		queue.submit("second");
+		queue.consume(EXPLICIT, this.received::add);
+		assertThat(this.received.getFirst().postpone(SECOND.negated())).isCompletedWithValue(true);
+		cluster.advance(SECOND);
+		this.received.getLast().complete();
+		assertThat(this.received).map(Task::value).containsExactly("first", "second", "first");
 	}
 
 	@Test
@@ -96,7 +129,7 @@ class TaskDeliveryTests {
 		assertThat(admin.oldestId("q")).isEqualTo(this.received.get(0).id());
 		admin.retryDead("q").join();
 		assertThat(this.received).map(Task::deliveryCount).containsExactly(1, 2, 1);
-		assertThat(last().excusedDeliveries()).isZero();
+		assertThat(this.received.getLast().attempt()).isOne();
 		last().acknowledge();
 		assertThat(admin.oldestId("q")).isEqualTo(Long.MAX_VALUE);
 	}

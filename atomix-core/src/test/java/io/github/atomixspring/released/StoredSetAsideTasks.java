@@ -91,7 +91,7 @@ final class StoredSetAsideTasks implements Stored {
 			List<String> done = new CopyOnWriteArrayList<>();
 			node.taskQueue(QUEUE, String.class)
 				.consume(ConsumerOptions.parallel(1), (task) -> done
-					.add(task.value() + " " + task.deliveryCount() + " " + ((TaskDelivery) task).excusedDeliveries()));
+					.add(task.value() + " " + task.deliveryCount() + " " + (task.deliveryCount() - task.attempt())));
 			admin.resume(QUEUE).join();
 			await().atMost(TIMEOUT).until(() -> done.size() == 2);
 			admin.retry(QUEUE, delayed.get(0).id()).join();

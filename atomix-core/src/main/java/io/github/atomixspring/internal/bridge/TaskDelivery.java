@@ -80,11 +80,6 @@ public interface TaskDelivery {
 	void setAside(String blocker, Duration delay, boolean hasRun);
 
 	/**
-	 * Returns how many earlier deliveries were {@linkplain #excuse excused}.
-	 */
-	int excusedDeliveries();
-
-	/**
 	 * Fails the task with the default pause, and keeps the reason for operators.
 	 * @return whether the cluster accepted the call from this consumer
 	 */

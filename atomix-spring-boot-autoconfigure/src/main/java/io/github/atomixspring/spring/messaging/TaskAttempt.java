@@ -110,7 +110,7 @@ final class TaskAttempt<T> {
 		}
 		catch (Throwable ex) {
 			if (!this.begun) {
-				settle(new Conclusion(Kind.SKIPPED, ex));
+				end(new Conclusion(Kind.SKIPPED, ex));
 			}
 			else {
 				SafeLog.log(logger::warn, "The application's TaskDecorator has failed after " + TaskNames.of(this.task),
@@ -127,7 +127,7 @@ final class TaskAttempt<T> {
 			ended.complete(null);
 			Conclusion conclusion = conclude(outcome);
 			this.setup.rowProbe().learnFrom(this.scope, conclusion);
-			settle(conclusion);
+			end(conclusion);
 			if (conclusion.kind() == Kind.DONE && !this.setup.automatic()) {
 				this.scope.givenUp().thenRun(() -> settle(timedOut(null)));
 			}
@@ -181,6 +181,10 @@ final class TaskAttempt<T> {
 		if (outcome instanceof Skipped skipped) {
 			return new Conclusion(this.fence.hasRefused() ? Kind.LOST : Kind.SKIPPED, skipped.reason());
 		}
+		if (work.kind() == Kind.FAILED && this.task.isSettled() && Reason.SETTLEMENT.hasCaused(work.failure())) {
+			// The method has asked for this rollback, so it is no further failure.
+			return new Conclusion(Kind.DONE, null);
+		}
 		if (work.kind() == Kind.FAILED && this.fence.hasRefused() && !this.task.isSettled()) {
 			return new Conclusion(Kind.FENCED_OFF, work.failure());
 		}
@@ -202,6 +206,15 @@ final class TaskAttempt<T> {
 				+ this.setup.limits().timeout().toMillis() + " ms of the listener '" + this.setup.listener() + "'");
 		timeout.initCause(cause);
 		return new Conclusion(Kind.GIVEN_UP, timeout);
+	}
+
+	private void end(Conclusion conclusion) {
+		settle(conclusion);
+		this.task.afterMethod((last) -> {
+			try (Registration trace = openScope()) {
+				this.settler.exhausted(this.task.reclaim(), last);
+			}
+		});
 	}
 
 	private void settle(Conclusion conclusion) {

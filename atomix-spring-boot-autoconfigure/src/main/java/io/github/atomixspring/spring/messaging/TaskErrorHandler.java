@@ -28,14 +28,14 @@ public interface TaskErrorHandler {
 
 	/**
 	 * Called when a listener has failed on a task, on the same thread, instead of logging
-	 * the failure. It must not complete or fail the task itself. If it throws an
-	 * exception, that is logged and the task is delivered again.
+	 * the failure. It must not complete or fail the task itself, but it may
+	 * {@linkplain Task#postpone postpone} it, and its result is then ignored. If it
+	 * throws an exception, that is logged and the task is delivered again.
 	 * <p>
 	 * Also called for a task that cannot be decoded as the type of the listener, for
 	 * example because a newer release has submitted it. {@link Task#value()} then throws
 	 * the failure.
-	 * @param task the task; {@link Task#deliveryCount()} returns how often it has been
-	 * delivered
+	 * @param task the task; {@link Task#attempt()} tells which attempt has failed
 	 * @param failure what the listener has thrown, or a
 	 * {@link io.github.atomixspring.codec.CodecException} if the task cannot be read
 	 * @return what to do with the task. {@link Decision#RETRY} only applies until the
@@ -45,18 +45,18 @@ public interface TaskErrorHandler {
 
 	/**
 	 * Called just before the listener gives a task up, for example to mark an order as
-	 * failed. That happens when its last attempt has thrown an exception, has timed out,
-	 * or has ended with its instance, and when {@link #handle} has returned
-	 * {@link Decision#DEAD_LETTER}. It runs outside the transaction of the attempt. If it
-	 * throws an exception, that is logged, and the task is still given up.
+	 * failed. That happens when its last attempt has thrown an exception, has called
+	 * {@link Task#fail} or {@link Task#retryAfter}, has timed out, or has ended with its
+	 * instance, and when {@link #handle} has returned {@link Decision#DEAD_LETTER}. It
+	 * runs outside the transaction of the attempt. If it throws an exception, that is
+	 * logged, and the task is still given up.
 	 * <p>
 	 * It is called at least once, so make it idempotent. If this instance dies or loses
 	 * the task meanwhile, another one calls it again, or makes the attempts that are
 	 * left.
 	 * <p>
 	 * It is not called for {@link Decision#DROP}, for a task that is canceled or deleted,
-	 * or if the listener itself ends the task with {@link Task#deadLetter}, or its last
-	 * attempt with {@link Task#fail} or {@link Task#retryAfter}.
+	 * or if the listener itself ends the task with {@link Task#deadLetter}.
 	 * @param task the task, which this method must not settle. If it cannot be decoded,
 	 * {@link Task#value()} throws
 	 * @param failure the last failure, or an {@link IllegalStateException} if the attempt

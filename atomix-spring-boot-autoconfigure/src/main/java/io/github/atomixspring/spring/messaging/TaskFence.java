@@ -89,8 +89,8 @@ final class TaskFence implements ReleasableHold {
 
 	@Override
 	public boolean getAsBoolean() {
-		return noteRefusalUnless(
-				this.task.isHeld() || this.task.wasSettledWhileHeld() || (this.task.isSettled() && mayBeAccepted()));
+		return noteRefusalUnless(this.task.isHeld() || this.task.wasSettledWhileHeld()
+				|| (this.task.settlement().isDone() && mayBeAccepted()));
 	}
 
 	// The method has acknowledged the task while this node was out of contact. If the

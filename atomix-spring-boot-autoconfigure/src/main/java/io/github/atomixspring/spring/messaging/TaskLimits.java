@@ -28,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * number
  * @param prefetch how many tasks the listener takes ahead of its workers
  * @param timeout how long an attempt may take, or zero for any time
+ * @param jitter by how much the first backoff varies
  * @param records gives the completion record of a task, or is null without
  * {@code exactlyOnce}
  */
-record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout, ExactlyOnce.@Nullable Source records) {
+record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout, Duration jitter,
+		ExactlyOnce.@Nullable Source records) {
 
-	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO, null);
+	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO, Duration.ZERO, null);
 
 }

@@ -41,7 +41,7 @@ final class TaskObservation {
 			.lowCardinalityKeyValue("queue", setup.queue())
 			.lowCardinalityKeyValue("listener", setup.listener())
 			.highCardinalityKeyValue("task.id", Long.toString(task.id()))
-			.highCardinalityKeyValue("task.attempt", Integer.toString(task.deliveryCount()))
+			.highCardinalityKeyValue("task.attempt", Integer.toString(task.attempt()))
 			.start();
 	}
 

@@ -25,7 +25,8 @@ import io.github.atomixspring.messaging.Task;
 
 /**
  * The delivery of a task from a queue that the application has wrapped. It has only the
- * public methods of that task, so to give it back counts as a failure.
+ * public methods of that task, so it cannot pause its consumer, and pauses the task
+ * instead.
  */
 record WrappedDelivery(Task<?> task) implements TaskDelivery {
 
@@ -56,22 +57,17 @@ record WrappedDelivery(Task<?> task) implements TaskDelivery {
 
 	@Override
 	public void postpone(Duration delay, Duration consumerPause) {
-		this.task.fail();
+		this.task.postpone(delay.plus(consumerPause));
 	}
 
 	@Override
 	public void excuse(Duration delay, Duration consumerPause) {
-		this.task.fail();
+		postpone(delay, consumerPause);
 	}
 
 	@Override
 	public void setAside(String blocker, Duration delay, boolean hasRun) {
-		this.task.fail();
-	}
-
-	@Override
-	public int excusedDeliveries() {
-		return 0;
+		this.task.postpone(delay);
 	}
 
 	@Override

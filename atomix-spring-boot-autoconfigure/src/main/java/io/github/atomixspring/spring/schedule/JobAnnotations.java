@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Jitter;
 import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.diagnostics.DurationAttributes;
 import io.github.atomixspring.internal.spring.diagnostics.Placeholders;
@@ -135,12 +136,29 @@ final class JobAnnotations {
 
 	private JobRetries retries() {
 		JobRetries retries = new JobRetries(maxAttempts(), optional("backoff", this.annotation.backoff()),
-				optional("maxBackoff", this.annotation.maxBackoff()));
+				optional("maxBackoff", this.annotation.maxBackoff()), null);
 		if (retries.isMaxBackoffTooShort()) {
 			throw this.method.invalid("has maxBackoff = '" + resolve(this.annotation.maxBackoff()) + "'",
 					"Use at least its backoff of " + Schedule.print(retries.firstPause()));
 		}
+		String jitter = resolve(this.annotation.jitter());
+		if (!jitter.isEmpty()) {
+			retries = retries.withJitter(jitter(jitter, retries.firstPause()));
+		}
+		if (retries.hasOnlyJitter()) {
+			throw this.method.invalid("has a jitter, which only varies the pause before a retry",
+					"Set 'maxAttempts' or 'backoff' too, or remove 'jitter'");
+		}
 		return retries;
+	}
+
+	private Duration jitter(String text, Duration backoff) {
+		try {
+			return Jitter.parse(text, backoff);
+		}
+		catch (IllegalArgumentException ex) {
+			throw this.method.invalid("has jitter = '" + text + "'", Jitter.ACTION);
+		}
 	}
 
 	private @Nullable Integer maxAttempts() {

@@ -18,18 +18,22 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.runtime.BackOff;
+import io.github.atomixspring.internal.spring.Jitter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a failed run is retried. A component is null unless the application has set it.
  * Those of a stored schedule are kept as JSON: keep their names.
  */
-record JobRetries(@Nullable Integer maxAttempts, @Nullable Duration backoff, @Nullable Duration maxBackoff) {
+record JobRetries(@Nullable Integer maxAttempts, @Nullable Duration backoff, @Nullable Duration maxBackoff,
+		@Nullable Duration jitter) {
 
-	static final JobRetries NONE = new JobRetries(null, null, null);
+	static final JobRetries NONE = new JobRetries(null, null, null, null);
 
 	private static final Duration DEFAULT_BACKOFF = Duration.ofSeconds(1);
 
@@ -44,6 +48,17 @@ record JobRetries(@Nullable Integer maxAttempts, @Nullable Duration backoff, @Nu
 	}
 
 	/**
+	 * Returns whether there is a jitter, but no retry whose pause it could vary.
+	 */
+	boolean hasOnlyJitter() {
+		return this.jitter != null && this.maxAttempts == null && this.backoff == null && this.maxBackoff == null;
+	}
+
+	JobRetries withJitter(Duration newJitter) {
+		return new JobRetries(this.maxAttempts, this.backoff, this.maxBackoff, newJitter);
+	}
+
+	/**
 	 * Returns the pause after a failed attempt, or null if that attempt is the last.
 	 */
 	@Nullable Duration pauseAfter(int attempt) {
@@ -51,8 +66,10 @@ record JobRetries(@Nullable Integer maxAttempts, @Nullable Duration backoff, @Nu
 			return null;
 		}
 		Duration longest = Objects.requireNonNullElse(this.maxBackoff, DEFAULT_MAX_BACKOFF);
-		return BackOff.after(attempt, firstPause().truncatedTo(ChronoUnit.MILLIS),
+		Duration pause = BackOff.after(attempt, firstPause().truncatedTo(ChronoUnit.MILLIS),
 				longest.truncatedTo(ChronoUnit.MILLIS));
+		return (this.jitter != null)
+				? Jitter.vary(pause, this.jitter, firstPause(), Collections.max(List.of(longest, pause))) : pause;
 	}
 
 }

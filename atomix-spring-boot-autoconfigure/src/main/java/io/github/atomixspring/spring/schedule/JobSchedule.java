@@ -196,7 +196,7 @@ public final class JobSchedule {
 	public JobSchedule maxAttempts(int maxAttempts) {
 		Assert.isTrue(maxAttempts > 0, () -> "'maxAttempts' must be 1 or more, not " + maxAttempts);
 		JobRetries old = this.settings.retries();
-		return with(new JobRetries(maxAttempts, old.backoff(), old.maxBackoff()), this.settings.dates());
+		return with(new JobRetries(maxAttempts, old.backoff(), old.maxBackoff(), old.jitter()), this.settings.dates());
 	}
 
 	/**
@@ -207,7 +207,7 @@ public final class JobSchedule {
 	 */
 	public JobSchedule backoff(Duration backoff) {
 		JobRetries old = this.settings.retries();
-		return with(new JobRetries(old.maxAttempts(), positive("backoff", backoff), old.maxBackoff()),
+		return with(new JobRetries(old.maxAttempts(), positive("backoff", backoff), old.maxBackoff(), old.jitter()),
 				this.settings.dates());
 	}
 
@@ -220,8 +220,18 @@ public final class JobSchedule {
 	 */
 	public JobSchedule maxBackoff(Duration maxBackoff) {
 		JobRetries old = this.settings.retries();
-		return with(new JobRetries(old.maxAttempts(), old.backoff(), positive("maxBackoff", maxBackoff)),
+		return with(new JobRetries(old.maxAttempts(), old.backoff(), positive("maxBackoff", maxBackoff), old.jitter()),
 				this.settings.dates());
+	}
+
+	/**
+	 * Lets the pauses between attempts vary at random, as
+	 * {@link ClusterScheduled#jitter()} describes.
+	 * @param jitter a positive duration, by which the first pause varies
+	 * @return a copy with this option
+	 */
+	public JobSchedule jitter(Duration jitter) {
+		return with(this.settings.retries().withJitter(positive("jitter", jitter)), this.settings.dates());
 	}
 
 	/**
@@ -268,6 +278,8 @@ public final class JobSchedule {
 		JobRetries retries = this.settings.retries();
 		Assert.isTrue(!retries.isMaxBackoffTooShort(), () -> "The 'maxBackoff' of '" + job
 				+ "' must be at least its backoff of " + retries.firstPause() + ", not " + retries.maxBackoff());
+		Assert.isTrue(!retries.hasOnlyJitter(), () -> "The 'jitter' of '" + job
+				+ "' only varies the pause before a retry. Set 'maxAttempts' or 'backoff' too, or remove it");
 		Assert.isTrue(this.settings.dates().startAt() == null || this.settings.initialDelay().isZero(),
 				() -> "'" + job + "' has both 'startAt' and an 'initialDelay'. Remove one of them");
 	}

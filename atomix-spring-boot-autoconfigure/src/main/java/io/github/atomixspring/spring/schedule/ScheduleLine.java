@@ -69,6 +69,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 			.put("maxAttempts", job.retries().maxAttempts())
 			.put("backoff", job.retries().backoff())
 			.put("maxBackoff", job.retries().maxBackoff())
+			.put("jitter", job.retries().jitter())
 			.put("paused", this.paused)
 			.put("next", (job.hasEndlessDelay()) ? null : this.next);
 	}
@@ -107,6 +108,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 		schedule = line.duration("timeout").map(schedule::timeout).orElse(schedule);
 		schedule = line.number("maxAttempts").map(schedule::maxAttempts).orElse(schedule);
 		schedule = line.duration("backoff").map(schedule::backoff).orElse(schedule);
+		schedule = line.duration("jitter").map(schedule::jitter).orElse(schedule);
 		return line.duration("maxBackoff").map(schedule::maxBackoff).orElse(schedule);
 	}
 

@@ -53,7 +53,8 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * {@code fixedDelay}.</li>
  * <li>The options of {@link JobSchedule}: {@code initialDelay}, {@code startAt},
  * {@code endAt}, {@code missed}, {@code missedAfter}, {@code overrun}, {@code reruns},
- * {@code timeout}, {@code maxAttempts}, {@code backoff} and {@code maxBackoff}.</li>
+ * {@code timeout}, {@code maxAttempts}, {@code backoff}, {@code maxBackoff} and
+ * {@code jitter}.</li>
  * <li>{@code paused}, which is true or false.</li>
  * <li>{@code next}: the first tick that has not run, with which a new schedule goes on.
  * If it lies after {@code endAt}, the schedule has ended. With this field, a cron

@@ -16,15 +16,20 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -47,6 +53,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,6 +79,7 @@ class GaveUpTests {
 		.withPropertyValues("queue=" + this.queue, "atomix.listeners.shutdown-timeout=100ms")
 		.withBean(JdbcTransactionManager.class, this.database)
 		.withBean(JdbcTemplate.class, () -> this.jdbc)
+		.withBean(TransactionTemplate.class, () -> new TransactionTemplate(new JdbcTransactionManager(this.database)))
 		.withBean("alerts", Alerts.class)
 		.withUserConfiguration(Exports.class);
 
@@ -87,6 +95,29 @@ class GaveUpTests {
 		submit(task);
 		this.runner.run((context) -> awaitDead());
 		assertThat(notes()).containsExactly(note);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "pauses, 2 SocketException", "fails, 2 IllegalStateException", "pauses and throws, 2 SocketException",
+			"pauses and completes, 2 SocketException", "pauses later, 2 SocketException" })
+	void handlerIsToldOnceOfALastAttemptThatTheListenerFailsItself(String task, String note) {
+		submit(task);
+		this.runner.withPropertyValues("queue=other", "self=" + this.queue)
+			.withBean(SelfFailing.class)
+			.run((context) -> {
+				awaitDead();
+				assertThat(notes()).containsExactly(note);
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "gives up", "completes and pauses" })
+	void handlerIsNotToldOfATaskThatTheListenerEnds(String task) {
+		submit(task);
+		this.runner.withPropertyValues("queue=other", "self=" + this.queue)
+			.withBean(SelfFailing.class)
+			.run((context) -> await().until(() -> counts().dead() + counts().completed() == 1));
+		assertThat(notes()).isEmpty();
 	}
 
 	@Test
@@ -184,6 +215,45 @@ class GaveUpTests {
 				case "is obsolete" -> new NoSuchElementException();
 				default -> new IllegalStateException();
 			};
+		}
+
+	}
+
+	static class SelfFailing {
+
+		@Autowired
+		private TransactionTemplate transactions;
+
+		// If the handler ran in this transaction, its note would be rolled back.
+		@TaskListener(queue = "${self}", maxAttempts = "2", backoff = "1ms", errorHandler = "alerts",
+				acknowledgement = Acknowledgement.EXPLICIT)
+		void export(Task<String> task) {
+			Runnable end = () -> this.transactions.executeWithoutResult((status) -> {
+				status.setRollbackOnly();
+				end(task);
+			});
+			if (task.value().endsWith("later")) {
+				CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(end);
+			}
+			else {
+				end.run();
+			}
+		}
+
+		private void end(Task<String> task) {
+			if (task.attempt() == 2 && task.value().startsWith("completes")) {
+				task.complete();
+			}
+			CompletableFuture<Boolean> answer = switch (task.value()) {
+				case "fails" -> task.fail();
+				case "gives up" -> task.deadLetter(new SocketException());
+				default -> task.retryAfter(Duration.ofMillis(1), new SocketException());
+			};
+			answer.join();
+			if (task.value().endsWith("completes")) {
+				task.complete();
+			}
+			Assert.state(!task.value().endsWith("throws"), "The method fails too");
 		}
 
 	}

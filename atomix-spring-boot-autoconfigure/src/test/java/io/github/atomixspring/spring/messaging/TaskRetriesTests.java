@@ -19,7 +19,9 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.messaging.ConsumerOptions;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
@@ -53,6 +56,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -133,6 +137,53 @@ class TaskRetriesTests {
 		failing("poison").run((context) -> {
 			assertThat(awaitTask("poison", TaskState.DEAD, 4).failure().exception()).contains("3 times", "crashed");
 			assertThat(context.getBean(Failing.class).attempts).isEmpty();
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "method", "handler" })
+	void postponementsNeitherUseAttemptsNorLengthenTheBackoff(String where) {
+		String name = "postponed by the " + where;
+		throttled(name).run((context) -> {
+			queue(name).inOrder("endpoint").submit(where);
+			queue(name).inOrder("endpoint").submit("next");
+			TaskInfo waiting = await()
+				.until(() -> this.admin.tasks(name, TaskState.DELAYED, 0, 1).join(),
+						(tasks) -> !tasks.isEmpty() && tasks.getFirst().failure() != null)
+				.getFirst();
+			assertThat(Duration.between(waiting.failure().time(), waiting.dueAt())).hasMinutes(10);
+			assertThat(this.admin.retries(name).join().failing()).isZero();
+			this.admin.retry(name, waiting.id()).join();
+			await().until(() -> queue(name).statistics().completed() == 2);
+			assertThat(context.getBean(Throttled.class).attempts).containsExactly(1, 1, 1, 1, 2, 2, 2, 2, 1);
+		});
+	}
+
+	private static ApplicationContextRunner throttled(String queue) {
+		return cluster.contextRunner()
+			.withPropertyValues("queue=" + queue)
+			.withBean(Throttled.class)
+			.withBean("errors", TaskErrorHandler.class, () -> (task, failure) -> {
+				if (failure instanceof RejectedExecutionException) {
+					task.postpone(Duration.ZERO);
+				}
+				return TaskErrorHandler.Decision.RETRY;
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "0.5", "5m" })
+	void jitterSpreadsTasksThatFailTogether(String jitter) {
+		String name = "jitter " + jitter;
+		failing(name).withPropertyValues("jitter=" + jitter).run((context) -> {
+			IntStream.range(0, 5).forEach((i) -> queue(name).submit("reject"));
+			List<Duration> pauses = await()
+				.until(() -> this.admin.tasks(name, TaskState.DELAYED, 0, 10).join(), (tasks) -> tasks.size() == 5)
+				.stream()
+				.map((task) -> Duration.between(task.failure().time(), task.dueAt()))
+				.toList();
+			assertThat(Set.copyOf(pauses)).hasSizeGreaterThan(1)
+				.allSatisfy((pause) -> assertThat(pause).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(15)));
 		});
 	}
 
@@ -225,7 +276,7 @@ class TaskRetriesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "attempts=0,has the maxAttempts '0'", "backoff=soon,has the backoff 'soon'",
-			"backoff=0s,has the backoff '0s'", "backoff=2h,shorter than its backoff" })
+			"backoff=0s,has the backoff '0s'", "backoff=2h,shorter than its backoff", "jitter=25,has the jitter '25'" })
 	void wrongAttributeStopsTheStart(String property, String message) {
 		failing("wrong").withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
@@ -233,11 +284,35 @@ class TaskRetriesTests {
 				.hasMessageContaining(message));
 	}
 
+	/**
+	 * Is throttled three times before it fails, and three times before it succeeds.
+	 */
+	static class Throttled {
+
+		private final List<Integer> attempts = new CopyOnWriteArrayList<>();
+
+		@TaskListener(queue = "${queue}", concurrency = "2", maxAttempts = "2", backoff = "10m",
+				errorHandler = "errors")
+		void send(Task<String> task) {
+			this.attempts.add(task.attempt());
+			if (task.value().equals("next") || task.deliveryCount() == 8) {
+				return;
+			}
+			Assert.state(task.deliveryCount() != 4, "expected by the test");
+			if (task.value().equals("handler")) {
+				throw new RejectedExecutionException();
+			}
+			task.postpone(Duration.ofMillis(1));
+		}
+
+	}
+
 	static class Failing {
 
 		private final List<Integer> attempts = new CopyOnWriteArrayList<>();
 
-		@TaskListener(queue = "${queue}", maxAttempts = "${attempts:3}", backoff = "${backoff:10m}", maxBackoff = "1h")
+		@TaskListener(queue = "${queue}", maxAttempts = "${attempts:3}", backoff = "${backoff:10m}", maxBackoff = "1h",
+				jitter = "${jitter:0}")
 		void send(Task<String> task) {
 			this.attempts.add(task.deliveryCount());
 			if (!task.value().equals("reject")) {

@@ -75,6 +75,23 @@ class JobOptionsTests {
 	}
 
 	@Test
+	void storedScheduleKeepsItsJitterWhichNeedsARetry() {
+		this.runner.run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			JobSchedule varied = DAILY.jitter(Duration.ofMinutes(30));
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> jobs.schedule("option-17", varied, "flaky", new Tenant(17)))
+				.withMessageContainingAll("jitter", "maxAttempts");
+			jobs.schedule("option-17", varied.backoff(Duration.ofHours(1)).maxBackoff(Duration.ofHours(2)), "flaky",
+					new Tenant(17));
+			awaitOutcomes(jobs, "option-17", JobOutcome.FAILED);
+			JobInfo job = jobs.job("option-17");
+			assertThat(Duration.between(job.last().ended(), job.next())).isGreaterThan(Duration.ofHours(1))
+				.isLessThanOrEqualTo(Duration.ofMinutes(90));
+		});
+	}
+
+	@Test
 	void endedScheduleIsShownWithItsArgumentBehindOwnJobs() {
 		this.runner.run((context) -> {
 			ClusterJobs jobs = context.getBean(ClusterJobs.class);
@@ -112,7 +129,7 @@ class JobOptionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "maxAttempts, 0", "maxAttempts, many", "maxBackoff, 1ms" })
+	@CsvSource({ "maxAttempts, 0", "maxAttempts, many", "maxBackoff, 1ms", "jitter, 25" })
 	void wrongAttributeFailsTheStart(String attribute, String value) {
 		this.runner.withPropertyValues(attribute + "=" + value)
 			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll(attribute, value));
@@ -131,7 +148,7 @@ class JobOptionsTests {
 	static class Flaky implements JobHandler<Tenant> {
 
 		@ClusterScheduled(name = "option-own", fixedRate = "1d", maxAttempts = "${maxAttempts:2}", backoff = "50ms",
-				maxBackoff = "${maxBackoff:}")
+				maxBackoff = "${maxBackoff:}", jitter = "${jitter:0.5}")
 		void failAtFirst(JobRun run) {
 			Assert.state(run.attempt() > 1, "The first attempt fails");
 		}

@@ -355,7 +355,7 @@ class JobStateTests {
 		}
 		assertThat(entries()).containsExactly("0 FAILED", "0 TIMED_OUT", "0 FAILED", "0 FAILED");
 		assertThat(next()).isEqualTo(10);
-		assertThat(new JobRetries(null, Duration.ofSeconds(1), null).pauseAfter(5000)).hasHours(1);
+		assertThat(new JobRetries(null, Duration.ofSeconds(1), null, null).pauseAfter(5000)).hasHours(1);
 	}
 
 	@ParameterizedTest

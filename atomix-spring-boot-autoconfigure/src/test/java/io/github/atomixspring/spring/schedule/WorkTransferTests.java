@@ -93,7 +93,8 @@ class WorkTransferTests {
 	private static final String ALL_FIELDS = """
 			{"type":"schedule","name":"a","handler":"report","argument":{"z":1.10,"a":"é"},"fixedDelay":"PT1H",\
 			"initialDelay":"PT1M","missed":"SKIP","missedAfter":"PT2M","overrun":"SKIP","reruns":2,"timeout":"PT3M",\
-			"maxAttempts":4,"backoff":"PT5S","maxBackoff":"PT6M","paused":true,"next":"2100-01-01T00:00:00Z"}
+			"maxAttempts":4,"backoff":"PT5S","maxBackoff":"PT6M","jitter":"PT1S","paused":true,\
+			"next":"2100-01-01T00:00:00Z"}
 			{"type":"schedule","name":"b","handler":"report","argument":"pdf","cron":"@daily","zone":"Asia/Tokyo",\
 			"startAt":"2020-01-01T00:00:00Z","endAt":"2100-01-01T00:00:00Z","missed":"RUN_ALL","missedAfter":"PT1M",\
 			"overrun":"WAIT","reruns":0,"paused":false,"next":"2021-01-01T15:00:00Z"}

@@ -40,9 +40,9 @@ public enum Reason {
 	REVOCATION("its leadership has ended"),
 
 	/**
-	 * The method has failed its task, although it goes on.
+	 * The method has failed or postponed its task, although it goes on.
 	 */
-	SETTLEMENT("the method has failed its task");
+	SETTLEMENT("the method has failed or postponed its task");
 
 	private final String clause;
 
@@ -51,8 +51,18 @@ public enum Reason {
 	}
 
 	AtomixException rollback(@Nullable Throwable cause) {
-		return new AtomixException(
-				"The transaction is rolled back. Atomix has given up its work, because " + this.clause, cause);
+		return new AtomixException(describeRollback(), cause);
+	}
+
+	/**
+	 * Returns whether a failure is nothing but a rollback for this reason.
+	 */
+	public boolean hasCaused(@Nullable Throwable failure) {
+		return failure instanceof AtomixException && describeRollback().equals(failure.getMessage());
+	}
+
+	private String describeRollback() {
+		return "The transaction is rolled back. Atomix has given up its work, because " + this.clause;
 	}
 
 	AtomixException refusal(Grant grant) {

@@ -163,6 +163,16 @@ class ExactlyOnceTests {
 		assertThat(this.application.entries()).containsExactly("call 2");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "plain", "transactional" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void methodThatPostponesItsTaskIsRolledBackWithoutAWarning(String queue, CapturedOutput output) {
+		firstCall((task) -> task.postpone(Duration.ofMillis(100)));
+		submitAndAwait(queue);
+		assertThat(this.application.entries()).containsExactly("call 2");
+		assertThat(output).doesNotContain("is rolled back");
+	}
+
 	@Test
 	void methodCannotCompleteItsTaskBeforeTheCommit() {
 		firstCall(Task::complete);
