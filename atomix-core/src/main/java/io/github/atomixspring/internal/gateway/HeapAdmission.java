@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
@@ -122,14 +123,15 @@ final class HeapAdmission {
 		if (command.shrinks() || (!this.admission.isRestricted() && HeapDemand.ofTasks(command) == 0)) {
 			return null;
 		}
-		if (command instanceof TaskControlMessages.Import && !this.admission.isRestricted()
+		if ((command instanceof TaskControlMessages.Import || command instanceof TaskGroupMessages.Import)
+				&& !this.admission.isRestricted()
 				&& tasks(this.gateway) < this.budget.tasks() + this.budget.limit() / IMPORT_MARGINS_PER_LIMIT) {
 			return null;
 		}
 		return this.gateway.decide((state, index) -> {
 			HeapDemand demand = HeapDemand.of(command, state);
 			return (demand != null && take(command.target(), demand, state, index)) ? null
-					: ErrorCode.MEMORY.failure(reason(command.target()) + state.describeBlockedKey(command.target()));
+					: ErrorCode.MEMORY.failure(reason(command.target()) + state.describeBacklog(command.target()));
 		});
 	}
 

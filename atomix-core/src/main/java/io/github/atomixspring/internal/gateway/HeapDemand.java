@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.statemachine.Footprint;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -109,6 +110,9 @@ record HeapDemand(Purpose purpose, long bytes) {
 		if (command instanceof Command.Create) {
 			return new HeapDemand(target.isClaim() ? Purpose.CLAIMS : Purpose.OTHER, creation);
 		}
+		if (command instanceof TaskGroupMessages.Pause pause) {
+			return new HeapDemand(Purpose.OTHER, creation + Footprint.ofGroup(pause.group()));
+		}
 		if (NUMBER_WRITES.contains(command.getClass())) {
 			// A counter at zero is not stored, so it cannot be told from a new one.
 			return new HeapDemand(Purpose.NUMBERS, creation);
@@ -161,16 +165,23 @@ record HeapDemand(Purpose purpose, long bytes) {
 		if (command instanceof TaskMessages.Schedule task) {
 			return Footprint.of(new Call(task.key(), task.task(), task.delay(), 0, null, task.headers(), false));
 		}
-		if (command instanceof TaskControlMessages.Import batch) {
-			return batch.tasks()
-				.stream()
-				.mapToLong((task) -> Footprint.of(task.call()) + Footprint.of(task.failure()))
-				.sum();
-		}
-		if (command instanceof OutboxMessages.Forward forward) {
-			return forward.calls().stream().mapToLong(Footprint::of).sum();
-		}
-		return (command instanceof TaskControlMessages.Add add) ? Footprint.of(add.call()) : 0;
+		return switch (command) {
+			case TaskControlMessages.Add add -> Footprint.of(add.call());
+			case TaskGroupMessages.Submit submit -> Footprint.of(submit.call());
+			case OutboxMessages.Forward forward -> ofCalls(forward.calls());
+			case TaskGroupMessages.Forward forward -> ofCalls(forward.calls());
+			case TaskControlMessages.Import batch -> ofImport(batch.tasks());
+			case TaskGroupMessages.Import batch -> ofImport(batch.tasks());
+			default -> 0;
+		};
+	}
+
+	private static long ofCalls(List<Call> calls) {
+		return calls.stream().mapToLong(Footprint::of).sum();
+	}
+
+	private static long ofImport(List<TaskControlMessages.WholeTask> tasks) {
+		return tasks.stream().mapToLong((task) -> Footprint.of(task.call()) + Footprint.of(task.failure())).sum();
 	}
 
 	/**

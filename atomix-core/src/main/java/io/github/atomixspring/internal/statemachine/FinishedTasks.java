@@ -44,6 +44,8 @@ final class FinishedTasks {
 
 	private static final int RECORD_BYTES = 96;
 
+	private static final int EXTRAS_BYTES = 24;
+
 	private static final int TEXT_BYTES = 44;
 
 	/**
@@ -176,7 +178,9 @@ final class FinishedTasks {
 	}
 
 	private static long bytes(Finished task) {
-		return RECORD_BYTES + ((task.key() != null) ? bytes(task.key()) : 0);
+		String group = task.group();
+		return RECORD_BYTES + ((task.key() != null) ? bytes(task.key()) : 0)
+				+ ((task.extras() != null) ? EXTRAS_BYTES : 0) + ((group != null) ? bytes(group) : 0);
 	}
 
 	private static long bytes(String text) {

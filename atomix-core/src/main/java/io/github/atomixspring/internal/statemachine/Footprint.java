@@ -39,9 +39,14 @@ public final class Footprint {
 	private static final int TASK = 178;
 
 	/**
-	 * A key, a delay or a failure of a task, with its place in an index.
+	 * A key, a group, a delay or a failure of a task, with its place in an index.
 	 */
 	private static final int DETAIL = 80;
+
+	/**
+	 * A group of tasks without its name.
+	 */
+	private static final int GROUP = 400;
 
 	/**
 	 * The size of G1's regions in a small heap.
@@ -63,7 +68,18 @@ public final class Footprint {
 	 */
 	public static long of(Call call) {
 		byte[] content = call.task();
-		return (content != null) ? task(content, call.key(), call.orderingKey(), call.headers(), call.delay() > 0) : 0;
+		if (content == null) {
+			return 0;
+		}
+		return task(content, call.key(), call.orderingKey(), call.headers(), call.delay() > 0)
+				+ ((call.group() != null) ? DETAIL + ofGroup(call.group()) : 0);
+	}
+
+	/**
+	 * Returns the heap of a group without its tasks, which share its name.
+	 */
+	public static long ofGroup(String name) {
+		return GROUP + name.length();
 	}
 
 	public static long of(@Nullable Failure failure) {
@@ -72,7 +88,7 @@ public final class Footprint {
 
 	static long of(QueuedTask task) {
 		return task(task.content(), task.key(), task.orderingKey(), task.headers(), task.delay() != null)
-				+ of(task.failure());
+				+ of(task.failure()) + ((task.group() != null || task.retries() != null) ? DETAIL : 0);
 	}
 
 	private static long task(byte[] content, @Nullable String key, @Nullable String orderingKey,

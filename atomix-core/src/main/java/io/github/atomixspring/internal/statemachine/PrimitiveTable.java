@@ -608,33 +608,4 @@ final class PrimitiveTable {
 
 	}
 
-	/**
-	 * The parts of several iterators, one after the other.
-	 */
-	private static final class Concatenation implements Iterator<SnapshotPart> {
-
-		private final Iterator<Iterator<? extends SnapshotPart>> iterators;
-
-		private Iterator<? extends SnapshotPart> current = List.<SnapshotPart>of().iterator();
-
-		Concatenation(Iterator<Iterator<? extends SnapshotPart>> iterators) {
-			this.iterators = iterators;
-		}
-
-		@Override
-		public boolean hasNext() {
-			while (!this.current.hasNext() && this.iterators.hasNext()) {
-				this.current = this.iterators.next();
-			}
-			return this.current.hasNext();
-		}
-
-		@Override
-		public SnapshotPart next() {
-			hasNext();
-			return this.current.next();
-		}
-
-	}
-
 }

@@ -16,8 +16,15 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Attributes;
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Belonging;
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Excused;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
+import io.github.atomixspring.internal.protocol.TaskRecordMessages;
+import io.github.atomixspring.internal.protocol.TaskRecordMessages.Finished;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param position its place in the line while it is pending, or the number of its death
  * @param deliveries how often it was assigned
  * @param excused how many of those deliveries were no attempts
- * @param request the request of the one who awaits it, or null
+ * @param extras what most tasks do not have, or null
  * @param content the task itself
  * @param key the key by which it can be withdrawn, or null
  * @param delay what it waits for, or null if it is not delayed
@@ -41,10 +48,46 @@ import org.jspecify.annotations.Nullable;
  * would make every task larger
  * @param submittedAt when it was created by the leader's wall clock, or zero
  */
-record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Request request, byte[] content,
+record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Extras extras, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
 		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short blocker,
 		long submittedAt) {
+
+	@Nullable Request request() {
+		return (this.extras != null) ? this.extras.request() : null;
+	}
+
+	@Nullable String group() {
+		return (this.extras != null) ? this.extras.group() : null;
+	}
+
+	@Nullable Retries retries() {
+		return (this.extras != null) ? this.extras.retries() : null;
+	}
+
+	/**
+	 * Returns how often it was assigned, also before an operator retried it.
+	 */
+	int allDeliveries() {
+		Retries retries = retries();
+		return (retries != null) ? sum(retries.deliveries(), this.deliveries) : this.deliveries;
+	}
+
+	private static int sum(int one, int other) {
+		return Math.clamp((long) one + other, 0, Integer.MAX_VALUE);
+	}
+
+	/**
+	 * Notes that an operator retries this dead task, before its deliveries start from
+	 * zero.
+	 */
+	QueuedTask withRetry() {
+		Retries before = retries();
+		Retries retries = new Retries((before != null) ? sum(before.count(), 1) : 1, allDeliveries());
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused,
+				Extras.of(request(), group(), retries), this.content, this.key, this.delay, this.failure, this.dead,
+				this.suspicion, this.dueAt, this.headers, this.place, this.blocker, this.submittedAt);
+	}
 
 	@Nullable String orderingKey() {
 		return (this.place != null) ? this.place.key() : null;
@@ -57,6 +100,31 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	boolean wasDelivered() {
 		// A task that an operator has retried counts its deliveries from zero again.
 		return this.deliveries > 0 || this.failure != null;
+	}
+
+	/**
+	 * Returns what its consumer is told.
+	 * @param waited whether an earlier command has created it
+	 */
+	Assignment assignment(long token, boolean waited, int level) {
+		if (level < FeatureLevel.TASK_CONTROL) {
+			return new Assignment(token, this.id, this.deliveries);
+		}
+		boolean belongs = level >= FeatureLevel.TASK_GROUPS && (group() != null || (this.place != null && waited));
+		return new Assignment(token, this.id, this.deliveries,
+				new Attributes(this.suspicion, this.key != null && waited, this.dueAt, this.key, orderingKey(),
+						this.headers, Excused.of(this.excused), belongs ? new Belonging(group(), waited) : null));
+	}
+
+	/**
+	 * Returns its record.
+	 */
+	Finished finished(long startedAt, TaskSnapshot.Ending ending, long now) {
+		Retries retries = retries();
+		TaskRecordMessages.Extras more = (group() != null || retries != null)
+				? new TaskRecordMessages.Extras(group(), (retries != null) ? retries.count() : 0) : null;
+		return new Finished(this.id, this.key, ending.outcome(), allDeliveries(), this.submittedAt, startedAt,
+				ending.time(), ending.instance(), now, more);
 	}
 
 	QueuedTask delivered() {
@@ -72,7 +140,7 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	}
 
 	private QueuedTask withCounts(int newDeliveries, int newExcused) {
-		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.request, this.content, this.key,
+		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.extras, this.content, this.key,
 				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
 				this.submittedAt);
 	}
@@ -82,13 +150,13 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	}
 
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, this.delay, this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place,
 				this.blocker, this.submittedAt);
 	}
 
 	QueuedTask withBlocker(int newBlocker) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
 				(short) newBlocker, this.submittedAt);
 	}
@@ -99,28 +167,49 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	}
 
 	QueuedTask pendingAt(long newPosition, long newDueAt) {
-		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
+		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.extras, this.content, this.key,
 				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
 				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker,
 				this.submittedAt);
 	}
 
 	QueuedTask at(long newPosition) {
-		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
+		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.extras, this.content, this.key,
 				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
 				this.submittedAt);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, newDelay, this.failure, false, this.suspicion, this.dueAt, this.headers, this.place,
 				this.blocker, this.submittedAt);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, null, newFailure, nowDead, null, this.dueAt, this.headers, this.place, (short) 0,
 				this.submittedAt);
+	}
+
+	/**
+	 * What shares one field, because another field would make every task larger.
+	 *
+	 * @param request the request of the one who awaits the task, or null
+	 */
+	record Extras(@Nullable Request request, @Nullable String group, @Nullable Retries retries) {
+
+		static @Nullable Extras of(@Nullable Request request, @Nullable String group, @Nullable Retries retries) {
+			return (request != null || group != null || retries != null) ? new Extras(request, group, retries) : null;
+		}
+
+	}
+
+	/**
+	 * How often an operator has retried a dead task.
+	 *
+	 * @param deliveries how often it was assigned before the last time
+	 */
+	record Retries(int count, int deliveries) {
 	}
 
 	/**
@@ -135,6 +224,14 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 		Delay {
 			// With a copy for each task, a restored backlog would outgrow its budget.
 			node = node.intern();
+		}
+
+		/**
+		 * Returns the replicated time at which a delay from now on ends. Stamps are
+		 * rounded down, so it needs one more millisecond to never end early.
+		 */
+		static long end(long millis, Context context) {
+			return Service.deadline(Math.max(millis, millis + 1), context);
 		}
 
 	}

@@ -16,22 +16,17 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.Objects;
-import java.util.TreeSet;
-
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Turns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending tasks that a consumer has set aside for a <em>blocker</em>, such as the
- * rate limit of one tenant. Only a delivery shows whether a blocker is gone, so these
- * rules keep such deliveries from crowding out the other tasks:
+ * The turns of the pending tasks that a consumer has set aside for a <em>blocker</em>,
+ * such as the rate limit of one tenant. Only a delivery shows whether a blocker is gone,
+ * so these rules keep such deliveries from crowding out the other tasks:
  * <ul>
- * <li>While other tasks are pending, a task from here only follows an attempt at one of
- * those.
- * <li>The blockers take turns, of which there are 100 a second.
+ * <li>While other tasks are pending, such a task only follows an attempt at one of those.
+ * <li>The groups take turns, of which there are 100 a second, and so do the blockers
+ * within a group.
  * <li>A task that gets past its blocker earns two more turns, the first for the same
  * blocker. So the tasks run as fast as their blocker allows.
  * </ul>
@@ -43,21 +38,18 @@ final class SetAsideTasks {
 	/** Short, because a permit that has come back lies unused for up to this time. */
 	private static final long INTERVAL_MILLIS = 20;
 
-	private final TreeSet<QueuedTask> tasks = new TreeSet<>(
-			Comparator.comparingInt(QueuedTask::blocker).thenComparingLong(QueuedTask::position));
+	private final TaskGroups groups;
 
 	private int usedTurns;
 
 	/** When the turns are renewed, or zero if none was ever used. */
 	private long renewal;
 
-	private int lastBlocker;
-
 	/** The task whose attempt the current command has ended. Null between commands. */
 	private @Nullable QueuedTask attempted;
 
-	Collection<QueuedTask> tasks() {
-		return this.tasks;
+	SetAsideTasks(TaskGroups groups) {
+		this.groups = groups;
 	}
 
 	void attemptEnded(QueuedTask task) {
@@ -72,25 +64,25 @@ final class SetAsideTasks {
 	}
 
 	boolean hasTurn(long now) {
-		return !this.tasks.isEmpty() && (this.usedTurns < TURNS_PER_INTERVAL || now >= this.renewal);
+		return this.groups.hasSetAsideTurn() && (this.usedTurns < TURNS_PER_INTERVAL || now >= this.renewal);
 	}
 
 	/**
 	 * Returns when the tasks get further turns, or null if they do not wait for any.
 	 */
 	@Nullable Long deadline() {
-		return (!this.tasks.isEmpty() && this.usedTurns >= TURNS_PER_INTERVAL) ? this.renewal : null;
+		return (this.groups.hasSetAside() && this.usedTurns >= TURNS_PER_INTERVAL) ? this.renewal : null;
 	}
 
 	void renewTurns(long now) {
-		if (!this.tasks.isEmpty() && now >= this.renewal) {
+		if (this.groups.hasSetAside() && now >= this.renewal) {
 			this.usedTurns = 0;
 			this.renewal = now + INTERVAL_MILLIS;
 		}
 	}
 
 	/**
-	 * Chooses the task to assign, and uses a turn if it is one from here.
+	 * Chooses the task to assign, and uses a turn if it was set aside.
 	 * @param other the first of the other pending tasks, or null
 	 */
 	@Nullable QueuedTask choose(@Nullable QueuedTask other, long now) {
@@ -101,31 +93,19 @@ final class SetAsideTasks {
 		}
 		renewTurns(now);
 		this.usedTurns++;
-		if (previous != null && firstFrom(previous.blocker()).blocker() == previous.blocker()) {
-			return firstFrom(previous.blocker());
-		}
-		QueuedTask next = firstFrom(this.lastBlocker + 1);
-		this.lastBlocker = next.blocker();
-		return next;
-	}
-
-	/**
-	 * Returns the first task of a blocker, or else of the next one in the circle.
-	 */
-	private QueuedTask firstFrom(int blocker) {
-		QueuedTask first = this.tasks.first();
-		return Objects.requireNonNullElse(this.tasks.ceiling(first.withBlocker(blocker).pendingAt(0, 0)), first);
+		return this.groups.nextSetAside(previous);
 	}
 
 	@Nullable Turns capture() {
-		return (this.renewal != 0) ? new Turns(this.usedTurns, this.renewal, this.lastBlocker) : null;
+		return (this.renewal != 0) ? new Turns(this.usedTurns, this.renewal, this.groups.ungrouped().lastBlocker())
+				: null;
 	}
 
 	void restore(@Nullable Turns turns) {
 		if (turns != null) {
 			this.usedTurns = turns.used();
 			this.renewal = turns.renewal();
-			this.lastBlocker = turns.lastBlocker();
+			this.groups.ungrouped().lastBlocker(turns.lastBlocker());
 		}
 	}
 

@@ -36,10 +36,10 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
 		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
 		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
-		BusService.Part, BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part,
-		GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part,
-		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart, CacheTable.Part, CacheChanges.Part, Wills.Part,
-		FinishedTasks.Part, SnapshotPart.NotedKeys {
+		TaskSnapshot.Groups, TaskSnapshot.GroupTurns, BusService.Part, BusService.Messages, LatchService.Part,
+		BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart,
+		GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart,
+		CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part, SnapshotPart.NotedKeys {
 
 	/**
 	 * The state as a whole.

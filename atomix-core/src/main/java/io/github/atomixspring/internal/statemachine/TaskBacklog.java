@@ -19,20 +19,23 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of a queue that are pending, delayed or dead, and so are not assigned to a
- * consumer. A single timer fires when the first delayed task is due, or when the tasks
- * that are set aside get their next turn.
+ * consumer. A single timer fires when the first delayed task is due, when the tasks that
+ * are set aside get their next turn, or when the pause of a group ends.
  */
 final class TaskBacklog {
 
@@ -45,10 +48,7 @@ final class TaskBacklog {
 
 	private final PrimitiveId queue;
 
-	/**
-	 * The pending tasks that can be assigned, by their positions.
-	 */
-	private final TreeMap<Long, QueuedTask> pending = new TreeMap<>();
+	private final TaskGroups groups = new TaskGroups();
 
 	private final TreeSet<QueuedTask> delayed = new TreeSet<>(
 			Comparator.<QueuedTask>comparingLong((task) -> delayOf(task).deadline()).thenComparingLong(QueuedTask::id));
@@ -72,7 +72,7 @@ final class TaskBacklog {
 
 	private final RetryCounter retries = new RetryCounter();
 
-	private final SetAsideTasks setAside = new SetAsideTasks();
+	private final SetAsideTasks setAside = new SetAsideTasks(this.groups);
 
 	private final TaskExports exports = new TaskExports();
 
@@ -92,11 +92,10 @@ final class TaskBacklog {
 	void add(QueuedTask task, Context context) {
 		this.footprint += Footprint.of(task);
 		this.retries.count(task, 1);
-		if (task.key() != null) {
-			this.keys.put(task.key(), task);
-		}
-		this.exports.update(task);
-		if (!this.lines.admit(task)) {
+		index(task);
+		boolean first = this.lines.add(task);
+		this.groups.add(task, first && !task.dead() && task.delay() == null);
+		if (!first) {
 			return;
 		}
 		if (task.dead()) {
@@ -109,11 +108,7 @@ final class TaskBacklog {
 			updateTimer(context);
 		}
 		else if (task.isSetAside()) {
-			this.setAside.tasks().add(task);
 			updateTimer(context);
-		}
-		else {
-			this.pending.put(task.position(), task);
 		}
 	}
 
@@ -147,18 +142,28 @@ final class TaskBacklog {
 	 */
 	void discard(QueuedTask task, Context context) {
 		remove(task, context);
-		releaseKey(task);
+		releaseKey(task, context);
 	}
 
 	/**
-	 * Passes on the ordering key of a task that will not come back.
+	 * Passes on the ordering key of a task that will not come back. The next task joins
+	 * the end of the pending ones, so that keys take turns.
 	 */
-	void releaseKey(QueuedTask task) {
+	void releaseKey(QueuedTask task, Context context) {
 		this.exports.remove(task);
-		QueuedTask next = this.lines.leave(task);
+		QueuedTask next = this.lines.release(task, (waiting) -> (context.level() >= FeatureLevel.TASK_GROUPS)
+				? waiting.at(context.nextNumber()) : waiting);
 		if (next != null) {
-			this.pending.put(next.position(), next);
+			this.groups.promote(next);
+			index(next);
 		}
+	}
+
+	private void index(QueuedTask task) {
+		if (task.key() != null) {
+			this.keys.put(task.key(), task);
+		}
+		this.exports.update(task);
 	}
 
 	/**
@@ -168,6 +173,8 @@ final class TaskBacklog {
 	void remove(QueuedTask task, Context context) {
 		this.footprint -= Footprint.of(task);
 		this.retries.count(task, -1);
+		this.lines.remove(task);
+		this.groups.remove(task);
 		if (task.dead()) {
 			this.dead.remove(task.id());
 			this.lines.unblock(task);
@@ -178,11 +185,7 @@ final class TaskBacklog {
 			updateTimer(context);
 		}
 		else if (task.isSetAside()) {
-			this.setAside.tasks().remove(task);
 			updateTimer(context);
-		}
-		else {
-			this.pending.remove(task.position());
 		}
 		if (task.key() != null) {
 			this.keys.remove(task.key());
@@ -190,20 +193,48 @@ final class TaskBacklog {
 	}
 
 	/**
-	 * Returns the first pending task, or null if there is none.
-	 * @param skipSuspects whether to pass over the tasks that may have crashed a consumer
+	 * Returns the tasks of a subset, in an order in which they can be discarded. Those in
+	 * line come first, because a task changes when it gets its key.
 	 */
-	@Nullable QueuedTask firstPending(boolean skipSuspects) {
-		for (QueuedTask task : this.pending.values()) {
-			if (!skipSuspects || task.suspicion() == null) {
-				return task;
-			}
+	List<QueuedTask> tasksOf(Subset subset) {
+		if (subset.isOrderingKey()) {
+			return this.lines.tasksOf(subset.name());
 		}
-		return null;
+		QueuedGroup group = this.groups.find(subset.name());
+		if (group == null || group.size() == 0) {
+			return List.of();
+		}
+		Stream<QueuedTask> tasks = group.isNamed() ? group.members().stream()
+				: all().filter((task) -> task.group() == null);
+		Map<Boolean, List<QueuedTask>> inLine = tasks.collect(Collectors.partitioningBy(this.lines::isWaiting));
+		return Stream.of(true, false).flatMap((waits) -> inLine.getOrDefault(waits, List.of()).stream()).toList();
 	}
 
 	/**
-	 * Moves the tasks whose delay has ended to the pending tasks.
+	 * Returns how many tasks of a subset count toward the capacity.
+	 */
+	int size(Subset subset) {
+		if (subset.isOrderingKey()) {
+			return this.lines.size(subset.name());
+		}
+		QueuedGroup group = this.groups.find(subset.name());
+		return (group != null) ? group.size() : 0;
+	}
+
+	/**
+	 * Returns how many tasks of a subset are assigned.
+	 */
+	int running(Subset subset) {
+		if (subset.isOrderingKey()) {
+			return this.lines.running(subset.name());
+		}
+		QueuedGroup group = this.groups.find(subset.name());
+		return (group != null) ? group.running() : 0;
+	}
+
+	/**
+	 * Moves the tasks whose delay has ended to the pending tasks, and ends the pauses
+	 * that are over.
 	 */
 	void releaseDue(Context context) {
 		while (!this.delayed.isEmpty() && delayOf(this.delayed.first()).deadline() <= context.time()) {
@@ -212,6 +243,7 @@ final class TaskBacklog {
 			long dueAt = (context.level() >= FeatureLevel.TASK_CONTROL) ? delayOf(task).dueAt() : 0;
 			add(task.pendingAt(context.nextNumber(), dueAt), context);
 		}
+		this.groups.endPauses(context.time());
 		this.setAside.renewTurns(context.time());
 		updateTimer(context);
 	}
@@ -251,12 +283,9 @@ final class TaskBacklog {
 		releaseDue(context);
 	}
 
-	private void updateTimer(Context context) {
-		Long first = this.delayed.isEmpty() ? null : delayOf(this.delayed.first()).deadline();
-		Long turn = this.setAside.deadline();
-		if (turn != null && (first == null || turn < first)) {
-			first = turn;
-		}
+	void updateTimer(Context context) {
+		Long due = this.delayed.isEmpty() ? null : delayOf(this.delayed.first()).deadline();
+		Long first = earlier(earlier(due, this.setAside.deadline()), this.groups.deadline());
 		if (!Objects.equals(first, this.timer)) {
 			stopTimer(context);
 			this.timer = first;
@@ -264,6 +293,10 @@ final class TaskBacklog {
 				context.startTimer(this.queue, Bytes.EMPTY, first);
 			}
 		}
+	}
+
+	private static @Nullable Long earlier(@Nullable Long one, @Nullable Long other) {
+		return (one == null || (other != null && other < one)) ? other : one;
 	}
 
 	void stopTimer(Context context) {
@@ -289,21 +322,24 @@ final class TaskBacklog {
 	 * one, so adding them in this order restores the lines.
 	 */
 	Stream<QueuedTask> all() {
-		return Stream.of(this.pending.values(), this.setAside.tasks(), delayed(), dead(), this.lines.waiting())
-			.flatMap(Collection::stream);
+		return Stream.concat(this.groups.pending(),
+				Stream.of(delayed(), dead(), this.lines.waiting()).flatMap(Collection::stream));
 	}
 
 	Stream<QueuedTask> pending() {
-		return Stream.concat(this.pending.values().stream(),
-				Stream.concat(this.setAside.tasks().stream(), this.lines.waiting().stream()));
+		return Stream.concat(this.groups.pending(), this.lines.waiting().stream());
 	}
 
 	int pendingCount() {
-		return this.pending.size() + this.setAside.tasks().size() + this.lines.waiting().size();
+		return this.groups.pendingCount() + this.lines.waiting().size();
 	}
 
 	boolean hasAssignable(long now) {
-		return !this.pending.isEmpty() || this.setAside.hasTurn(now);
+		return this.groups.hasPendingTurn() || this.setAside.hasTurn(now);
+	}
+
+	TaskGroups groups() {
+		return this.groups;
 	}
 
 	SetAsideTasks setAside() {
@@ -330,7 +366,7 @@ final class TaskBacklog {
 	}
 
 	long footprint() {
-		return this.footprint;
+		return this.footprint + this.groups.footprint();
 	}
 
 	Collection<QueuedTask> delayed() {

@@ -93,7 +93,8 @@ final class TaskExports {
 
 	private static WholeTask whole(QueuedTask task) {
 		long dueAt = (task.delay() != null) ? task.delay().dueAt() : task.dueAt();
-		return new WholeTask(new Call(task.key(), task.content(), 0, dueAt, task.orderingKey(), task.headers(), false),
+		return new WholeTask(
+				new Call(task.key(), task.content(), 0, dueAt, task.orderingKey(), task.headers(), false, task.group()),
 				task.deliveries(), task.failure(), task.dead(), task.isInLine());
 	}
 

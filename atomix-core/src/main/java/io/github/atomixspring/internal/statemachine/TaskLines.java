@@ -16,13 +16,16 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +37,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskLines {
 
-	/**
-	 * The id of the task that holds each key. A snapshot does not keep the order of this
-	 * map, so it must never be iterated.
-	 */
-	private final Map<String, Long> holders = new LinkedHashMap<>();
-
-	private final TreeMap<Place, QueuedTask> waiting = new TreeMap<>(
-			Comparator.comparing(Place::key).thenComparingLong(Place::number));
+	private static final Comparator<Place> ORDER = Comparator.comparing(Place::key).thenComparingLong(Place::number);
 
 	/**
-	 * How many tasks wait for each key, if any do. It must never be iterated either.
+	 * The keys that have any task. A snapshot does not keep the order of this map, so
+	 * nothing may depend on it.
 	 */
-	private final Map<String, Integer> lengths = new LinkedHashMap<>();
+	private final Map<String, Line> lines = new LinkedHashMap<>();
+
+	private final LargeSubsets<Line> large = new LargeSubsets<>(this.lines, (line) -> line.size);
+
+	private final TreeMap<Place, QueuedTask> waiting = new TreeMap<>(ORDER);
+
+	/**
+	 * The delayed and dead tasks that have yet to join their lines, by key and id.
+	 */
+	private final TreeMap<Place, QueuedTask> outside = new TreeMap<>(ORDER);
 
 	/**
 	 * The keys that dead tasks hold, with the longest line last.
@@ -55,54 +61,153 @@ final class TaskLines {
 			Comparator.comparingInt(this::length).thenComparing(Comparator.naturalOrder()));
 
 	/**
-	 * Gives a task its key, or keeps the task until its turn.
+	 * Adds a task that is not assigned. It gets its key, or is kept until its turn.
 	 * @return false if it has to wait
 	 */
-	boolean admit(QueuedTask task) {
-		Long holder = task.isInLine() ? this.holders.putIfAbsent(task.orderingKey(), task.id()) : null;
-		if (holder == null || holder == task.id()) {
+	boolean add(QueuedTask task) {
+		Place place = task.place();
+		if (place == null) {
 			return true;
 		}
-		this.waiting.put(task.place(), task);
-		resize(Objects.requireNonNull(task.orderingKey()), 1);
-		return false;
+		Line line = hold(task, place);
+		this.large.resized(place.key(), ++line.size);
+		if (!task.isInLine()) {
+			this.outside.put(new Place(place.key(), task.id(), 0), task);
+		}
+		else if (line.holder == task.id()) {
+			line.first = task;
+		}
+		else {
+			this.waiting.put(place, task);
+			lengthen(place.key(), line, 1);
+			return false;
+		}
+		return true;
 	}
 
 	/**
-	 * Takes a task out of its line for good.
-	 * @return the task that gets the key from it, or null
+	 * Gives an assigned task from a snapshot its key.
 	 */
-	@Nullable QueuedTask leave(QueuedTask task) {
-		Place place = task.place();
-		if (place == null) {
-			return null;
+	void restoreAssigned(QueuedTask task) {
+		if (task.place() != null) {
+			hold(task, task.place());
 		}
-		if (!this.holders.remove(place.key(), task.id())) {
-			if (this.waiting.remove(place) != null) {
-				resize(place.key(), -1);
-			}
-			return null;
-		}
-		Map.Entry<Place, QueuedTask> next = this.waiting.higherEntry(place);
-		if (next == null || !next.getKey().key().equals(place.key())) {
-			return null;
-		}
-		this.holders.put(place.key(), next.getValue().id());
-		resize(place.key(), -1);
-		return this.waiting.remove(next.getKey());
 	}
 
-	private void resize(String key, int change) {
+	private Line hold(QueuedTask task, Place place) {
+		Line line = this.lines.computeIfAbsent(place.key(), (key) -> new Line());
+		if (line.holder == 0 && task.isInLine()) {
+			line.holder = task.id();
+		}
+		return line;
+	}
+
+	/**
+	 * Removes a task that is not assigned. If it holds its key, it keeps that.
+	 */
+	void remove(QueuedTask task) {
+		Place place = task.place();
+		if (place == null) {
+			return;
+		}
+		Line line = Objects.requireNonNull(this.lines.get(place.key()));
+		this.large.resized(place.key(), --line.size);
+		if (line.holder == task.id()) {
+			line.first = null;
+		}
+		else if (!task.isInLine()) {
+			this.outside.remove(new Place(place.key(), task.id(), 0));
+			dropIfEmpty(place.key(), line);
+		}
+		else if (this.waiting.remove(place) != null) {
+			lengthen(place.key(), line, -1);
+		}
+	}
+
+	/**
+	 * Passes on the key of a task that will not come back, if it holds that.
+	 * @param position gives the next task its position among the pending ones
+	 * @return the task that gets the key from it, or null
+	 */
+	@Nullable QueuedTask release(QueuedTask task, UnaryOperator<QueuedTask> position) {
+		Place place = task.place();
+		Line line = (place != null) ? this.lines.get(place.key()) : null;
+		if (place == null || line == null || line.holder != task.id()) {
+			return null;
+		}
+		Place next = this.waiting.higherKey(place);
+		if (next == null || !next.key().equals(place.key())) {
+			line.holder = 0;
+			dropIfEmpty(place.key(), line);
+			return null;
+		}
+		line.first = position.apply(Objects.requireNonNull(this.waiting.remove(next)));
+		line.holder = line.first.id();
+		lengthen(place.key(), line, -1);
+		return line.first;
+	}
+
+	private void dropIfEmpty(String key, Line line) {
+		if (line.holder == 0 && line.size == 0) {
+			this.lines.remove(key);
+		}
+	}
+
+	private void lengthen(String key, Line line, int change) {
 		// The length decides the place of a key in the set.
-		boolean wasBlocked = this.blocked.remove(key);
-		this.lengths.merge(key, change, (length, more) -> (length + more != 0) ? length + more : null);
+		boolean wasBlocked = !this.blocked.isEmpty() && this.blocked.remove(key);
+		line.length += change;
 		if (wasBlocked) {
 			this.blocked.add(key);
 		}
 	}
 
+	/**
+	 * Returns how many tasks wait behind the one that holds a key.
+	 */
 	int length(String key) {
-		return this.lengths.getOrDefault(key, 0);
+		return this.lines.getOrDefault(key, Line.NONE).length;
+	}
+
+	/**
+	 * Returns how many tasks of a key count toward the capacity.
+	 */
+	int size(String key) {
+		return this.lines.getOrDefault(key, Line.NONE).size;
+	}
+
+	/**
+	 * Returns how many tasks of a key are assigned, which is one at most.
+	 */
+	int running(String key) {
+		Line line = this.lines.getOrDefault(key, Line.NONE);
+		return (line.holder != 0 && line.first == null) ? 1 : 0;
+	}
+
+	/**
+	 * Returns the tasks of a key that are not assigned.
+	 */
+	List<QueuedTask> tasksOf(String key) {
+		Place from = new Place(key, Long.MIN_VALUE, 0);
+		Place to = new Place(key, Long.MAX_VALUE, 0);
+		List<QueuedTask> tasks = new ArrayList<>(this.waiting.subMap(from, to).values());
+		tasks.addAll(this.outside.subMap(from, to).values());
+		QueuedTask first = this.lines.getOrDefault(key, Line.NONE).first;
+		if (first != null) {
+			tasks.add(first);
+		}
+		return tasks;
+	}
+
+	boolean isWaiting(QueuedTask task) {
+		return task.isInLine() && this.waiting.containsKey(task.place());
+	}
+
+	/**
+	 * Returns the largest key with more than some tasks, or null.
+	 */
+	@Nullable String largestAbove(long tasks) {
+		return this.large.largestAbove(tasks);
 	}
 
 	void block(QueuedTask dead) {
@@ -129,11 +234,30 @@ final class TaskLines {
 	}
 
 	boolean isHeld(String key) {
-		return this.holders.containsKey(key);
+		return this.lines.getOrDefault(key, Line.NONE).holder != 0;
 	}
 
 	Collection<QueuedTask> waiting() {
 		return this.waiting.values();
+	}
+
+	/**
+	 * The tasks of one key.
+	 */
+	private static final class Line {
+
+		private static final Line NONE = new Line();
+
+		/** The id of the task that holds the key, or zero. */
+		private long holder;
+
+		/** That task, or null while it is assigned. */
+		private @Nullable QueuedTask first;
+
+		private int length;
+
+		private int size;
+
 	}
 
 }

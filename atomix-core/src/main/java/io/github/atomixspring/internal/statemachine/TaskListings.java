@@ -92,7 +92,8 @@ final class TaskListings {
 		int size = task.content().length;
 		return new TaskMessages.Listed(task.id(), task.key(),
 				Arrays.copyOf(task.content(), Math.min(size, PREVIEW_BYTES)), size, task.deliveries(),
-				(task.delay() != null) ? task.delay().dueAt() : 0, task.failure(), state, task.orderingKey(), null);
+				(task.delay() != null) ? task.delay().dueAt() : 0, task.failure(), state, task.orderingKey(),
+				task.group());
 	}
 
 	private record Entry(QueuedTask task, String state) {

@@ -22,8 +22,8 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -46,6 +46,8 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TaskRecordMessages;
@@ -53,7 +55,7 @@ import io.github.atomixspring.internal.protocol.TaskRecordMessages.Finished;
 import io.github.atomixspring.internal.protocol.TaskSurveyMessages;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
-import io.github.atomixspring.internal.statemachine.TaskSnapshot.Attempt;
+import io.github.atomixspring.internal.statemachine.RunningTasks.Running;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.ConsumerEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Details;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Ending;
@@ -61,7 +63,6 @@ import io.github.atomixspring.internal.statemachine.TaskSnapshot.Limit;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Part;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.TaskEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Tasks;
-import io.github.atomixspring.internal.statemachine.TaskSnapshot.Trail;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +74,10 @@ import org.jspecify.annotations.Nullable;
  * task. A task that a consumer leaves unfinished returns to its former position. A failed
  * task goes to the end of the queue, so that it cannot starve the others.
  * <p>
- * A key belongs to at most one task. A task that loses its key is <em>withdrawn</em>: a
- * waiting task is removed, and a running task is not assigned again. Ordering keys are a
- * separate concept, which {@link TaskLines} describes.
+ * A key belongs to at most one task. A task that loses its key, or is canceled with its
+ * ordering key or group, is <em>withdrawn</em>: a waiting task is removed, and a running
+ * task is not assigned again. Ordering keys are a separate concept, which
+ * {@link TaskLines} describes. {@link TaskGroups} decides whose turn it is.
  */
 final class TaskService extends Service {
 
@@ -90,15 +92,7 @@ final class TaskService extends Service {
 
 	private final TaskAdmission admission;
 
-	/**
-	 * The tasks that are assigned, by token.
-	 */
-	private final TreeMap<Long, Running> running = new TreeMap<>();
-
-	/**
-	 * The tokens of the assigned tasks that have a key and are not withdrawn.
-	 */
-	private final TreeMap<String, Long> runningKeys = new TreeMap<>();
+	private final RunningTasks running;
 
 	private final Waiters<Consumer> consumers = new Waiters<>();
 
@@ -117,8 +111,6 @@ final class TaskService extends Service {
 
 	private boolean paused;
 
-	private long runningFootprint;
-
 	private long reportedFootprint;
 
 	/**
@@ -136,7 +128,8 @@ final class TaskService extends Service {
 	TaskService(PrimitiveId id) {
 		super(id);
 		this.backlog = new TaskBacklog(id);
-		this.admission = new TaskAdmission(id.name(), this.backlog, this.runningKeys.keySet(), this::capacity);
+		this.running = new RunningTasks(this.backlog);
+		this.admission = new TaskAdmission(id.name(), this.backlog, this.running.keys(), this::capacity);
 	}
 
 	@Override
@@ -151,17 +144,20 @@ final class TaskService extends Service {
 
 	private Result perform(Command command, long session, Context context) {
 		if (command instanceof TaskMessages.Submit submit) {
-			return submit(submit, new Request(session, submit.request()), context);
+			TaskMessages.Origin origin = submit.origin();
+			Call call = new Call(null, submit.task(), 0, (origin != null) ? origin.time() : 0, null,
+					(origin != null) ? origin.headers() : null, false);
+			return submit(call, submit.awaited() ? new Request(session, submit.request()) : null, session, context);
 		}
 		if (command instanceof TaskMessages.Schedule schedule) {
-			return schedule(new Call(schedule.key(), schedule.task(), schedule.delay(), schedule.dueAt(), null,
-					schedule.headers(), false), session, context);
+			return submit(new Call(schedule.key(), schedule.task(), schedule.delay(), schedule.dueAt(), null,
+					schedule.headers(), false), null, session, context);
 		}
 		if (command instanceof TaskControlMessages.Add add) {
-			return schedule(add.call(), session, context);
+			return submit(add.call(), null, session, context);
 		}
 		if (command instanceof OutboxMessages.Forward forward) {
-			return forward(forward, session, context);
+			return forward(forward.calls(), session, context);
 		}
 		if (command instanceof TaskMessages.Withdraw withdraw) {
 			return new Result.Flag(withdraw(withdraw.key(), Ending.of(Finished.CANCELED, session, context), context));
@@ -215,11 +211,12 @@ final class TaskService extends Service {
 			return new Result.Done();
 		}
 		if (command instanceof DeliveryMessages.Consume consume) {
-			return consume(new Request(session, consume.consumer()), consume.parallelism(), null, context);
+			return consume(new Request(session, consume.consumer()), new Consumer(consume.parallelism(), null, null),
+					context);
 		}
 		if (command instanceof TaskControlMessages.ConsumeLimited consume) {
-			return consume(new Request(session, consume.consumer()), consume.parallelism(),
-					(consume.clusterConcurrency() != 0) ? new Limit(consume.clusterConcurrency()) : null, context);
+			return consume(new Request(session, consume.consumer()),
+					new Consumer(consume.parallelism(), Limit.of(consume.clusterConcurrency()), null), context);
 		}
 		if (command instanceof TaskControlMessages.Pause pause) {
 			this.paused = pause.paused();
@@ -233,50 +230,74 @@ final class TaskService extends Service {
 					cancel(new Request(session, cancel.consumer()), (token) -> running(token).task(), context));
 		}
 		Result result = this.receipts.apply(command, session, this.knownFrom);
-		return (result != null) ? result : unsupported(command);
+		return (result != null) ? result : performWithGroups(command, session, context);
 	}
 
-	private Result submit(TaskMessages.Submit submit, Request request, Context context) {
-		Receipt awaited = submit.awaited() ? this.receipts.find(request) : null;
+	private Result performWithGroups(Command command, long session, Context context) {
+		return switch (command) {
+			case TaskGroupMessages.Submit submit -> submit(submit.call(),
+					submit.awaited() ? new Request(session, submit.request()) : null, session, context);
+			case TaskGroupMessages.Forward forward -> forward(forward.calls(), session, context);
+			case TaskGroupMessages.Import batch -> importAll(batch.tasks(), session, context);
+			case TaskGroupMessages.Consume consume ->
+				consume(new Request(session, consume.consumer()), new Consumer(consume.parallelism(),
+						Limit.of(consume.clusterConcurrency()), Limit.of(consume.groupConcurrency())), context);
+			case TaskGroupMessages.CancelAll cancel -> new Result.Number(cancelAll(cancel.subset(), session, context));
+			case TaskGroupMessages.Pause pause -> TaskGroupPauses.pause(pause, this.backlog, context);
+			case TaskGroupMessages.Resume resume -> TaskGroupPauses.resume(resume, this.backlog, context);
+			default -> unsupported(command);
+		};
+	}
+
+	/**
+	 * Adds a task unless it is refused.
+	 * @param request the request of the one who awaits it, or null
+	 */
+	private Result submit(Call call, @Nullable Request request, long session, Context context) {
+		Receipt awaited = (request != null) ? this.receipts.find(request) : null;
 		if (awaited != null) {
 			return awaited;
 		}
-		if (this.backlog.size() >= capacity()) {
-			return this.admission.full(context);
+		Result refusal = (call.task() != null) ? TaskAdmission.invalidity(call, context) : TaskAdmission.invalid();
+		if (refusal != null) {
+			return refusal;
 		}
-		if (submit.awaited() && this.receipts.isFull()) {
+		if (request != null && (call.key() != null || call.delay() != 0)) {
+			return ErrorCode.ILLEGAL.failure("An awaited task can have neither a key nor a delay");
+		}
+		if (isSuperfluous(call)) {
+			return new Result.Flag(false);
+		}
+		boolean replaces = call.key() != null && this.backlog.withKey(call.key()) != null;
+		refusal = replaces ? null : this.admission.lackOfRoom(call, context);
+		if (refusal != null) {
+			return refusal;
+		}
+		if (request == null) {
+			return new Receipt(add(call, null, session, context), Receipt.DONE);
+		}
+		if (this.receipts.isFull()) {
 			return ErrorCode.LIMIT
 				.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " tasks that are awaited");
 		}
-		TaskMessages.Origin origin = submit.origin();
-		Call call = new Call(null, submit.task(), 0, (origin != null) ? origin.time() : 0, null,
-				(origin != null) ? origin.headers() : null, false);
-		QueuedTask task = newTask(submit.awaited() ? request : null, call, true, context);
-		this.backlog.add(task, context);
-		if (submit.awaited()) {
-			this.receipts.await(request, task.id());
-		}
-		return new Receipt(task.id(), submit.awaited() ? Receipt.AWAITED : Receipt.DONE);
+		long id = add(call, request, session, context);
+		this.receipts.await(request, id);
+		return new Receipt(id, Receipt.AWAITED);
 	}
 
-	private Result schedule(Call call, long session, Context context) {
+	private boolean isSuperfluous(Call call) {
 		String key = call.key();
-		if (call.task() == null || !TaskAdmission.isValid(call)) {
-			return TaskAdmission.invalid();
+		return call.ifAbsent() && key != null
+				&& (this.backlog.withKey(key) != null || this.running.withKey(key) != null);
+	}
+
+	private long add(Call call, @Nullable Request request, long session, Context context) {
+		if (call.key() != null) {
+			withdraw(call.key(), Ending.of(Finished.REPLACED, session, context), context);
 		}
-		boolean replaces = key != null && this.backlog.withKey(key) != null;
-		if (call.ifAbsent() && (replaces || (key != null && this.runningKeys.containsKey(key)))) {
-			return new Result.Flag(false);
-		}
-		if (this.backlog.size() >= capacity() && !replaces) {
-			return this.admission.full(context);
-		}
-		if (key != null) {
-			withdraw(key, Ending.of(Finished.REPLACED, session, context), context);
-		}
-		QueuedTask task = newTask(null, call, call.delay() == 0, context);
+		QueuedTask task = newTask(request, call, call.delay() == 0, context);
 		this.backlog.add(withDelay(task, call, session, context), context);
-		return new Receipt(task.id(), Receipt.DONE);
+		return task.id();
 	}
 
 	private QueuedTask withDelay(QueuedTask task, Call call, long session, Context context) {
@@ -291,7 +312,7 @@ final class TaskService extends Service {
 		List<Call> calls = tasks.stream().map(WholeTask::call).toList();
 		Result refusal = calls.stream().anyMatch((call) -> call.task() == null || call.ifAbsent())
 				? ErrorCode.ILLEGAL.failure("An imported task needs content, and cannot be conditional")
-				: this.admission.refusal(calls, context);
+				: this.admission.refusal(calls, false, context);
 		if (refusal != null) {
 			return refusal;
 		}
@@ -317,19 +338,35 @@ final class TaskService extends Service {
 		this.backlog.add((task.dead() || (joins && behind)) ? task : withDelay(task, call, session, context), context);
 	}
 
-	private Result forward(OutboxMessages.Forward forward, long session, Context context) {
-		Result refusal = refusal(forward, context);
+	private Result forward(List<Call> calls, long session, Context context) {
+		Result refusal = this.admission.refusal(calls, true, context);
 		if (refusal != null) {
 			return refusal;
 		}
-		forward.calls().forEach((call) -> perform(call.toCommand(id()), session, context));
+		for (Call call : calls) {
+			Subset canceled = TaskAdmission.canceled(call, context);
+			if (canceled != null) {
+				cancelAll(canceled, session, context);
+			}
+			else if (call.task() == null) {
+				withdraw(Objects.requireNonNullElse(call.key(), ""), Ending.of(Finished.CANCELED, session, context),
+						context);
+			}
+			else if (!isSuperfluous(call)) {
+				add(call, null, session, context);
+			}
+		}
 		return new Result.Done();
 	}
 
 	@Override
 	Result.@Nullable Failure refusal(Command write, Context context) {
-		return (write instanceof OutboxMessages.Forward forward) ? this.admission.refusal(forward.calls(), context)
-				: super.refusal(write, context);
+		return switch (write) {
+			case OutboxMessages.Forward forward -> this.admission.refusal(forward.calls(), true, context);
+			case TaskGroupMessages.Forward forward -> this.admission.refusal(forward.calls(), true, context);
+			case TaskGroupMessages.CancelAll _ -> null;
+			default -> super.refusal(write, context);
+		};
 	}
 
 	/**
@@ -342,15 +379,16 @@ final class TaskService extends Service {
 		this.firstFresh = Math.min(this.firstFresh, id);
 		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
 		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
-		return new QueuedTask(id, id, 0, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
-				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0,
+		String group = (context.level() >= FeatureLevel.TASK_GROUPS) ? this.backlog.groups().shared(call.group())
+				: null;
+		return new QueuedTask(id, id, 0, 0, QueuedTask.Extras.of(request, group, null),
+				Objects.requireNonNull(call.task()), call.key(), null, null, false, null,
+				keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0,
 				context.wallClock());
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
-		// Stamps are rounded down, so the delay needs one more millisecond to never end
-		// early.
-		return new Delay(deadline(Math.max(millis, millis + 1), context), dueAt, context.node(session));
+		return new Delay(Delay.end(millis, context), dueAt, context.node(session));
 	}
 
 	private long capacity() {
@@ -363,11 +401,7 @@ final class TaskService extends Service {
 	 * @return whether such a task existed and had never been delivered
 	 */
 	private boolean withdraw(String key, @Nullable Ending ending, Context context) {
-		Long token = this.runningKeys.remove(key);
-		if (token != null) {
-			this.running.put(token, running(token).withdrawn(ending));
-			this.backlog.exports().remove(running(token).task());
-		}
+		this.running.withdraw(key, ending);
 		QueuedTask task = this.backlog.withKey(key);
 		if (task == null) {
 			return false;
@@ -377,11 +411,20 @@ final class TaskService extends Service {
 		return !task.wasDelivered();
 	}
 
+	/**
+	 * Withdraws all tasks of a subset.
+	 * @return how many were not running
+	 */
+	private int cancelAll(Subset subset, long session, Context context) {
+		Ending ending = Ending.of(Finished.CANCELED, session, context);
+		this.running.withdraw(subset, ending);
+		return discard(this.backlog.tasksOf(subset), ending, context);
+	}
+
 	private void record(QueuedTask task, long startedAt, @Nullable Ending ending, Context context) {
 		if (ending != null) {
-			Finished finished = new Finished(task.id(), task.key(), ending.outcome(), task.deliveries(),
-					task.submittedAt(), startedAt, ending.time(), ending.instance(), context.time(), null);
-			context.finishedTasks().add(id(), finished, maxRecords(), retention());
+			context.finishedTasks()
+				.add(id(), task.finished(startedAt, ending, context.time()), maxRecords(), retention());
 		}
 	}
 
@@ -403,32 +446,34 @@ final class TaskService extends Service {
 	 */
 	void recordAllAsDeleted(long session, Context context) {
 		Ending deletion = Ending.of(Finished.DELETED, session, context);
-		this.running.values()
+		this.running.all()
 			.forEach((assigned) -> record(assigned.task(), 0,
 					(assigned.withdrawal() != null) ? assigned.withdrawal() : deletion, context));
 		this.backlog.all().forEach((task) -> record(task, 0, deletion, context));
-	}
-
-	private boolean isWithdrawn(long token, QueuedTask task) {
-		return task.key() != null && !Objects.equals(this.runningKeys.get(task.key()), token);
 	}
 
 	private Result retry(List<QueuedTask> selected, Context context) {
 		List<QueuedTask> tasks = selected.stream().filter((task) -> task.dead() || task.delay() != null).toList();
 		for (QueuedTask task : tasks) {
 			this.backlog.remove(task, context);
-			this.backlog.append(task.dead() ? task.withDeliveries(0) : task, context);
+			QueuedTask counted = (task.dead() && context.level() >= FeatureLevel.RETRIED_TASKS) ? task.withRetry()
+					: task;
+			this.backlog.append(task.dead() ? counted.withDeliveries(0) : task, context);
 		}
 		return new Result.Number(tasks.size());
 	}
 
 	private Result delete(List<QueuedTask> tasks, long session, Context context) {
+		return new Result.Number(discard(tasks, Ending.of(Finished.DELETED, session, context), context));
+	}
+
+	private int discard(List<QueuedTask> tasks, @Nullable Ending ending, Context context) {
 		for (QueuedTask task : tasks) {
 			this.backlog.discard(task, context);
-			record(task, 0, Ending.of(Finished.DELETED, session, context), context);
+			record(task, 0, ending, context);
 			endWait(task, context);
 		}
-		return new Result.Number(tasks.size());
+		return tasks.size();
 	}
 
 	private List<QueuedTask> select(long id) {
@@ -467,11 +512,14 @@ final class TaskService extends Service {
 		}
 	}
 
-	private Result consume(Request request, int parallelism, @Nullable Limit limit, Context context) {
-		if (limit != null && limit.tasks() < 1) {
+	private Result consume(Request request, Consumer joining, Context context) {
+		if (joining.limit != null && joining.limit.tasks() < 1) {
 			return ErrorCode.ILLEGAL.failure("The cluster concurrency must not be negative");
 		}
-		if (parallelism < 1 || parallelism > TaskMessages.MAX_PARALLELISM) {
+		if (joining.groupLimit != null && joining.groupLimit.tasks() < 1) {
+			return ErrorCode.ILLEGAL.failure("The group concurrency must not be negative");
+		}
+		if (joining.parallelism < 1 || joining.parallelism > TaskMessages.MAX_PARALLELISM) {
 			return ErrorCode.ILLEGAL.failure("The parallelism must be from 1 to " + TaskMessages.MAX_PARALLELISM);
 		}
 		if (!this.consumers.contains(request)) {
@@ -479,8 +527,7 @@ final class TaskService extends Service {
 				return ErrorCode.LIMIT
 					.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " consumers");
 			}
-			this.consumers.add(request, new Consumer(parallelism, limit));
-			restrictTo(limit);
+			register(request, joining);
 			this.ready.add(request);
 			assign(context);
 		}
@@ -492,34 +539,36 @@ final class TaskService extends Service {
 		return new DeliveryMessages.Assignments(assignments);
 	}
 
-	private void restrictTo(@Nullable Limit limit) {
-		if (limit != null && (this.clusterConcurrency == 0 || limit.tasks() < this.clusterConcurrency)) {
-			this.clusterConcurrency = limit.tasks();
-		}
+	private void register(Request request, Consumer consumer) {
+		this.consumers.add(request, consumer);
+		this.clusterConcurrency = Limit.stricter(this.clusterConcurrency, consumer.limit);
+		TaskGroups groups = this.backlog.groups();
+		groups.limit(Limit.stricter(groups.concurrency(), consumer.groupLimit), this.running.tasks());
+	}
+
+	private int strictest(Function<Consumer, @Nullable Limit> limit) {
+		int[] tasks = { 0 };
+		this.consumers.forEach((request, consumer) -> tasks[0] = Limit.stricter(tasks[0], limit.apply(consumer)));
+		return tasks[0];
 	}
 
 	private Assignment assignment(long token, QueuedTask task, Context context) {
-		boolean cancelable = task.key() != null && task.id() < this.firstFresh;
-		return new Assignment(token, task.id(), task.deliveries(),
-				(context.level() >= FeatureLevel.TASK_CONTROL)
-						? new DeliveryMessages.Attributes(task.suspicion(), cancelable, task.dueAt(), task.key(),
-								task.orderingKey(), task.headers(), DeliveryMessages.Excused.of(task.excused()), null)
-						: null);
+		return task.assignment(token, task.id() < this.firstFresh, context.level());
 	}
 
 	private Running running(long token) {
-		return Objects.requireNonNull(this.running.get(token));
+		return this.running.get(token);
 	}
 
 	/**
 	 * Returns whether the assignment with a token is in force.
 	 */
 	boolean isRunning(long token) {
-		return this.running.containsKey(token);
+		return this.running.find(token) != null;
 	}
 
 	private boolean isAssigned(long token, long session) {
-		Running assigned = this.running.get(token);
+		Running assigned = this.running.find(token);
 		return assigned != null && assigned.consumer().session() == session;
 	}
 
@@ -535,7 +584,7 @@ final class TaskService extends Service {
 			record(task, running(token).startedAt(), Ending.of(outcome, session, context), context);
 			unassign(token);
 			this.completed++;
-			this.backlog.releaseKey(task);
+			this.backlog.releaseKey(task, context);
 			this.receipts.done(task.request(), task.id(), context);
 		}
 		else if (takeBack(token, task, context)) {
@@ -576,10 +625,10 @@ final class TaskService extends Service {
 	}
 
 	private boolean begin(long token, long session) {
-		if (!isAssigned(token, session) || isWithdrawn(token, running(token).task())) {
+		if (!isAssigned(token, session) || running(token).withdrawn()) {
 			return false;
 		}
-		this.running.put(token, running(token).begun());
+		this.running.begin(token);
 		return true;
 	}
 
@@ -622,32 +671,24 @@ final class TaskService extends Service {
 	 * @return whether the task is still wanted
 	 */
 	private boolean takeBack(long token, QueuedTask task, Context context) {
-		record(task, 0, running(token).withdrawal(), context);
-		return unassign(token);
+		Running assigned = unassign(token);
+		if (assigned.withdrawn()) {
+			record(task, 0, assigned.withdrawal(), context);
+			this.backlog.releaseKey(task, context);
+			endWait(task, context);
+		}
+		return !assigned.withdrawn();
 	}
 
-	/**
-	 * Ends an assignment.
-	 * @return whether the task is still wanted, which means that it was not withdrawn
-	 */
-	private boolean unassign(long token) {
-		Running assigned = running(token);
-		boolean wanted = !isWithdrawn(token, assigned.task());
-		this.running.remove(token);
-		this.runningFootprint -= Footprint.of(assigned.task());
-		if (!wanted) {
-			this.backlog.releaseKey(assigned.task());
-		}
-		else if (assigned.task().key() != null) {
-			this.runningKeys.remove(assigned.task().key());
-		}
+	private Running unassign(long token) {
+		Running assigned = this.running.end(token);
 		Consumer consumer = this.consumers.get(assigned.consumer());
 		if (consumer != null) {
 			consumer.tokens.remove(token);
 			consumer.suspects.remove(token);
 			updateTurn(assigned.consumer(), consumer);
 		}
-		return wanted;
+		return assigned;
 	}
 
 	private boolean leave(Request request, List<Long> begun, Context context) {
@@ -686,8 +727,10 @@ final class TaskService extends Service {
 		}
 		this.ready.remove(request);
 		if (consumer.limit != null) {
-			this.clusterConcurrency = 0;
-			this.consumers.forEach((other, remaining) -> restrictTo(remaining.limit));
+			this.clusterConcurrency = strictest((remaining) -> remaining.limit);
+		}
+		if (consumer.groupLimit != null) {
+			this.backlog.groups().limit(strictest((remaining) -> remaining.groupLimit), this.running.tasks());
 		}
 		for (long token : consumer.tokens) {
 			QueuedTask task = returned.apply(token);
@@ -715,13 +758,14 @@ final class TaskService extends Service {
 			Consumer consumer = this.consumers.get(request);
 			// A consumer gets only one task at a time that is suspected of causing a
 			// crash, so that the next crash shows which task is to blame.
-			QueuedTask first = this.backlog.firstPending(consumer != null && !consumer.suspects.isEmpty());
+			QueuedTask first = this.backlog.groups().firstPending(consumer != null && !consumer.suspects.isEmpty());
 			QueuedTask task = this.backlog.setAside().choose(first, context.time());
 			if (task != null) {
 				turns.remove();
 				if (consumer != null) {
-					this.backlog.remove(task, context);
+					// In this order, a group does not vanish between the two steps.
 					deliver(task.delivered(), request, consumer, context);
+					this.backlog.remove(task, context);
 				}
 				turns = this.ready.iterator();
 			}
@@ -732,22 +776,18 @@ final class TaskService extends Service {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean sessionWasSilent = context.level() >= level && context.isSilent(request.session());
-		start(token, new Running(task, request, sessionWasSilent, false, context.wallClock(), null), consumer, false);
+		start(token, new Running(task, request, sessionWasSilent, false, context.wallClock(), false, null), consumer);
 		this.backlog.exports().update(task);
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
 				assignment(token, task, context), task.content()));
 	}
 
-	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {
-		this.running.put(token, assigned);
-		this.runningFootprint += Footprint.of(assigned.task());
+	private void start(long token, Running assigned, Consumer consumer) {
+		this.running.start(token, assigned);
 		consumer.tokens.add(token);
 		if (assigned.task().suspicion() != null) {
 			consumer.suspects.add(token);
-		}
-		if (assigned.task().key() != null && !withdrawn) {
-			this.runningKeys.put(assigned.task().key(), token);
 		}
 	}
 
@@ -777,7 +817,7 @@ final class TaskService extends Service {
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		if (this.consumers.hasSession(session)) {
-			boolean several = this.running.values()
+			boolean several = this.running.all()
 				.stream()
 				.filter((assigned) -> assigned.consumer().session() == session)
 				.count() > 1;
@@ -812,7 +852,7 @@ final class TaskService extends Service {
 	}
 
 	private RetryCounter retries() {
-		return this.backlog.retries().plus(this.running.values().stream().map(Running::task));
+		return this.backlog.retries().plus(this.running.tasks());
 	}
 
 	@Override
@@ -822,34 +862,44 @@ final class TaskService extends Service {
 			return new TaskMessages.Counts(this.backlog.pendingCount(), this.running.size(), this.completed,
 					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size(), this.paused,
 					this.clusterConcurrency, this.backlog.blockedKeys(), capacity(), retries.retrying(),
-					retries.failing(), 0, 0, null);
+					retries.failing(), this.backlog.groups().namedCount(), this.backlog.groups().pausedCount(),
+					this.admission.filler(context));
 		}
 		if (query instanceof TaskMessages.Page page) {
-			return TaskListings.page(page, this.backlog, this.running.values().stream().map(Running::task));
+			return TaskListings.page(page, this.backlog, this.running.tasks());
 		}
 		if (query instanceof TaskControlMessages.Find find) {
 			if (find.id() != 0) {
-				return TaskListings.withId(find.id(), this.backlog, this.running.values().stream().map(Running::task));
+				return TaskListings.withId(find.id(), this.backlog, this.running.tasks());
 			}
-			Long token = this.runningKeys.get(find.key());
-			return TaskListings.found((token != null) ? running(token).task() : this.backlog.withKey(find.key()),
-					token != null);
+			QueuedTask assigned = this.running.withKey(find.key());
+			return TaskListings.found((assigned != null) ? assigned : this.backlog.withKey(find.key()),
+					assigned != null);
 		}
 		if (query instanceof TaskSurveyMessages.Take) {
 			return survey(context);
 		}
 		if (query instanceof TaskControlMessages.Export export) {
+			if (!export.knowsGroups() && this.backlog.groups().namedCount() > 0) {
+				return ErrorCode.UNSUPPORTED.failure("The task queue '" + id().name()
+						+ "' has groups, which this release would drop. Export it from an upgraded instance");
+			}
 			return this.backlog.exports().pageAfter(export.after(), this::wantedTasks, context.time());
 		}
+		if (query instanceof TaskGroupMessages.Size size) {
+			return TaskGroupQueries.size(size, this.backlog, context);
+		}
+		if (query instanceof TaskGroupMessages.Largest largest) {
+			return TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);
+		}
 		if (query instanceof TaskControlMessages.Oldest) {
-			return new Result.Number(
-					Stream.concat(this.running.values().stream().map(Running::task), this.backlog.all())
-						.mapToLong(QueuedTask::id)
-						.min()
-						.orElse(Long.MAX_VALUE));
+			return new Result.Number(Stream.concat(this.running.tasks(), this.backlog.all())
+				.mapToLong(QueuedTask::id)
+				.min()
+				.orElse(Long.MAX_VALUE));
 		}
 		if (query instanceof DeliveryMessages.Content content) {
-			Running assigned = this.running.get(content.token());
+			Running assigned = this.running.find(content.token());
 			return new Result.Entries((assigned != null)
 					? List.of(new KeyValue(Bytes.EMPTY.content(), assigned.task().content(), content.token()))
 					: List.of());
@@ -858,15 +908,13 @@ final class TaskService extends Service {
 	}
 
 	private Stream<QueuedTask> wantedTasks() {
-		return Stream.concat(this.running.entrySet()
-			.stream()
-			.filter((entry) -> !isWithdrawn(entry.getKey(), entry.getValue().task()))
-			.map((entry) -> entry.getValue().task()), this.backlog.all());
+		return Stream.concat(this.running.all().stream().filter((assigned) -> !assigned.withdrawn()).map(Running::task),
+				this.backlog.all());
 	}
 
 	@Override
 	long footprint() {
-		return this.backlog.footprint() + this.runningFootprint;
+		return this.backlog.footprint() + this.running.footprint();
 	}
 
 	/**
@@ -878,13 +926,14 @@ final class TaskService extends Service {
 		return this.reportedFootprint - before;
 	}
 
-	String describeBlockedKey() {
-		return this.admission.describeBlockedKey();
+	String describeBacklog() {
+		return this.admission.describeBacklog();
 	}
 
 	@Override
 	boolean isEmpty() {
-		return this.backlog.size() == 0 && this.running.isEmpty() && this.consumers.isEmpty() && !this.paused;
+		return this.backlog.size() == 0 && this.running.size() == 0 && this.consumers.isEmpty() && !this.paused
+				&& this.backlog.groups().pausedCount() == 0;
 	}
 
 	@Override
@@ -902,15 +951,18 @@ final class TaskService extends Service {
 	@Override
 	Iterator<SnapshotPart> capture() {
 		List<ConsumerEntry> entries = new ArrayList<>(this.consumers.size());
-		this.consumers.forEach(
-				(request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit)));
+		this.consumers.forEach((request, consumer) -> entries
+			.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit, consumer.groupLimit)));
 		Part head = new Part(this.knownFrom, this.completed, entries, List.copyOf(this.ready),
 				this.paused ? new TaskSnapshot.Pause() : null, this.backlog.setAside().capture());
 		List<Supplier<TaskEntry>> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
 		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
-		return new SnapshotChunks<>(head, tasks, (task) -> task.get().size(),
+		Iterator<SnapshotPart> chunks = new SnapshotChunks<>(head, tasks, (task) -> task.get().size(),
 				(part) -> new Tasks(part.stream().map(Supplier::get).toList()));
+		return new Concatenation(
+				List.<Iterator<? extends SnapshotPart>>of(chunks, this.backlog.groups().capture().iterator())
+					.iterator());
 	}
 
 	/**
@@ -919,21 +971,7 @@ final class TaskService extends Service {
 	 */
 	private Supplier<TaskEntry> entry(QueuedTask task, long token, @Nullable Running assigned) {
 		boolean awaited = this.receipts.isAwaited(task.request(), task.id());
-		boolean withdrawn = assigned != null && isWithdrawn(token, task);
-		return () -> entry(task, token, assigned, awaited, withdrawn);
-	}
-
-	private static TaskEntry entry(QueuedTask task, long token, @Nullable Running assigned, boolean awaited,
-			boolean withdrawn) {
-		Request request = task.request();
-		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(), withdrawn,
-				assigned != null && assigned.sessionWasSilent(),
-				Attempt.of(task, assigned != null && assigned.announced()));
-		Trail trail = (assigned != null) ? new Trail(task.submittedAt(), assigned.startedAt(), assigned.withdrawal())
-				: new Trail(task.submittedAt(), 0, null);
-		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
-				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details,
-				trail.equals(Trail.NONE) ? null : trail);
+		return () -> TaskEntry.of(task, token, assigned, awaited);
 	}
 
 	@Override
@@ -944,53 +982,42 @@ final class TaskService extends Service {
 			this.paused = head.pause() != null;
 			this.backlog.setAside().restore(head.turns());
 			for (ConsumerEntry entry : head.consumers()) {
-				this.consumers.add(entry.consumer(), new Consumer(entry.parallelism(), entry.limit()));
-				restrictTo(entry.limit());
+				register(entry.consumer(), new Consumer(entry.parallelism(), entry.limit(), entry.groupLimit()));
 			}
 			this.ready.addAll(head.ready());
-			return;
 		}
-		for (TaskEntry entry : ((Tasks) part).tasks()) {
+		else if (part instanceof TaskSnapshot.Groups groups) {
+			this.backlog.groups().restore(groups);
+			this.backlog.updateTimer(context);
+		}
+		else if (part instanceof TaskSnapshot.GroupTurns turns) {
+			this.backlog.groups().restore(turns);
+		}
+		else {
+			restore((Tasks) part, context);
+		}
+	}
+
+	private void restore(Tasks part, Context context) {
+		for (TaskEntry entry : part.tasks()) {
 			Details details = entry.detailsOrNone();
-			QueuedTask task = entry.toTask();
+			QueuedTask task = entry.toTask(this.backlog.groups());
 			if (entry.request() != null) {
 				this.receipts.await(entry.request(), entry.id());
 			}
 			Request owner = entry.consumer();
 			Consumer consumer = (owner != null) ? this.consumers.get(owner) : null;
 			if (owner != null && consumer != null) {
-				this.backlog.lines().admit(task);
+				this.backlog.lines().restoreAssigned(task);
 				start(entry.token(),
 						new Running(task, owner, details.sessionWasSilent(), details.attemptOrNone().announced(),
-								entry.trailOrNone().startedAt(), entry.trailOrNone().withdrawal()),
-						consumer, details.withdrawn());
+								entry.trailOrNone().startedAt(), details.withdrawn(), entry.trailOrNone().withdrawal()),
+						consumer);
 			}
 			else {
 				this.backlog.add(task, context);
 			}
 		}
-	}
-
-	/**
-	 * A task that is assigned.
-	 *
-	 * @param sessionWasSilent whether the consumer's session was already silent, so that
-	 * the task is not to blame if the session ends
-	 * @param announced whether the consumer has said that it begins the task
-	 * @param startedAt when it was assigned by the leader's wall clock, or zero
-	 * @param withdrawal what its record says unless this attempt completes it, or null
-	 */
-	private record Running(QueuedTask task, Request consumer, boolean sessionWasSilent, boolean announced,
-			long startedAt, @Nullable Ending withdrawal) {
-
-		Running begun() {
-			return new Running(this.task, this.consumer, false, true, this.startedAt, this.withdrawal);
-		}
-
-		Running withdrawn(@Nullable Ending ending) {
-			return new Running(this.task, this.consumer, this.sessionWasSilent, this.announced, this.startedAt, ending);
-		}
-
 	}
 
 	/**
@@ -1011,10 +1038,16 @@ final class TaskService extends Service {
 		 */
 		private final @Nullable Limit limit;
 
+		/**
+		 * The same for the running tasks of each group.
+		 */
+		private final @Nullable Limit groupLimit;
+
 		private int parallelism;
 
-		Consumer(int parallelism, @Nullable Limit limit) {
+		Consumer(int parallelism, @Nullable Limit limit, @Nullable Limit groupLimit) {
 			this.limit = limit;
+			this.groupLimit = groupLimit;
 			this.parallelism = parallelism;
 		}
 

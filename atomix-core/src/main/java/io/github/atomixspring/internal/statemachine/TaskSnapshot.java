@@ -28,6 +28,8 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
+import io.github.atomixspring.internal.statemachine.QueuedTask.Retries;
+import io.github.atomixspring.internal.statemachine.RunningTasks.Running;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -64,13 +66,41 @@ final class TaskSnapshot {
 	}
 
 	/**
+	 * Groups of a queue, in their order. They follow its tasks.
+	 */
+	@Kind(360)
+	record Groups(List<GroupEntry> groups) implements SnapshotPart {
+
+	}
+
+	/**
+	 * A group without its tasks.
+	 *
+	 * @param pausedUntil the replicated time at which its pause ends, or zero
+	 */
+	record GroupEntry(String name, long pausedUntil, int lastBlocker) {
+	}
+
+	/**
+	 * The names of groups in the order of their turns. They follow all {@link Groups}.
+	 *
+	 * @param setAside whether these are the turns of the tasks that are set aside
+	 */
+	@Kind(361)
+	record GroupTurns(boolean setAside, List<String> groups) implements SnapshotPart {
+
+	}
+
+	/**
 	 * A consumer.
 	 *
 	 * @param consumer its session and number
 	 * @param parallelism how many tasks it takes at a time
 	 * @param limit its limit for the whole queue, or null
+	 * @param groupLimit its limit for each group, or null
 	 */
-	record ConsumerEntry(Request consumer, int parallelism, @OmitIfNull @Nullable Limit limit) {
+	record ConsumerEntry(Request consumer, int parallelism, @OmitIfNull @Nullable Limit limit,
+			@OmitIfNull @Nullable Limit groupLimit) {
 
 	}
 
@@ -85,9 +115,26 @@ final class TaskSnapshot {
 	 * @param consumer who has it, or null
 	 * @param details what earlier releases do not know, or null if there is nothing
 	 * @param trail what its record will need, or null if there is nothing
+	 * @param group its group, or null
+	 * @param retries null unless an operator has retried it
 	 */
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
-			@Nullable Request consumer, @OmitIfNull @Nullable Details details, @OmitIfNull @Nullable Trail trail) {
+			@Nullable Request consumer, @OmitIfNull @Nullable Details details, @OmitIfNull @Nullable Trail trail,
+			@OmitIfNull @Nullable String group, @OmitIfNull @Nullable Retries retries) {
+
+		static TaskEntry of(QueuedTask task, long token, @Nullable Running assigned, boolean awaited) {
+			Request request = task.request();
+			Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
+					assigned != null && assigned.withdrawn(), assigned != null && assigned.sessionWasSilent(),
+					Attempt.of(task, assigned != null && assigned.announced()));
+			Trail trail = (assigned != null)
+					? new Trail(task.submittedAt(), assigned.startedAt(), assigned.withdrawal())
+					: new Trail(task.submittedAt(), 0, null);
+			return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null,
+					task.content(), token, (assigned != null) ? assigned.consumer() : null,
+					details.equals(Details.NONE) ? null : details, trail.equals(Trail.NONE) ? null : trail,
+					task.group(), task.retries());
+		}
 
 		Details detailsOrNone() {
 			return Objects.requireNonNullElse(this.details, Details.NONE);
@@ -97,19 +144,20 @@ final class TaskSnapshot {
 			return Objects.requireNonNullElse(this.trail, Trail.NONE);
 		}
 
-		QueuedTask toTask() {
+		QueuedTask toTask(TaskGroups groups) {
 			Details known = detailsOrNone();
 			Attempt attempt = known.attemptOrNone();
 			return new QueuedTask(this.id, this.position, this.deliveries, Excused.count(attempt.excused()),
-					this.request, this.content, known.key(), known.delay(), known.failure(), known.dead(),
-					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place(),
+					QueuedTask.Extras.of(this.request, groups.shared(this.group), this.retries), this.content,
+					known.key(), known.delay(), known.failure(), known.dead(), attempt.suspicion(), attempt.dueAt(),
+					attempt.headers(), attempt.place(),
 					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0, trailOrNone().submittedAt());
 		}
 
 		int size() {
 			Failure failure = detailsOrNone().failure();
 			return this.content.length + ((failure != null) ? failure.length() : 0)
-					+ TaskMessages.length(detailsOrNone().attemptOrNone().headers());
+					+ TaskMessages.length(detailsOrNone().attemptOrNone().headers()) + TaskMessages.length(this.group);
 		}
 
 	}
@@ -194,6 +242,21 @@ final class TaskSnapshot {
 	 * How many tasks a consumer allows to run in the whole cluster.
 	 */
 	record Limit(int tasks) {
+
+		/**
+		 * Returns a limit, or null for zero.
+		 */
+		static @Nullable Limit of(int tasks) {
+			return (tasks != 0) ? new Limit(tasks) : null;
+		}
+
+		/**
+		 * Returns the stricter of two limits, of which the first is zero if there is
+		 * none.
+		 */
+		static int stricter(int tasks, @Nullable Limit limit) {
+			return (limit != null && (tasks == 0 || limit.tasks < tasks)) ? limit.tasks : tasks;
+		}
 
 	}
 

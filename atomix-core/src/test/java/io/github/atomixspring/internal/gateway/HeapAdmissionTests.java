@@ -51,6 +51,8 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
@@ -100,6 +102,22 @@ class HeapAdmissionTests {
 		assertAccepted(task(queue("other"), null, MB), forward(queue("third"), call), put("prices", 1, MB));
 		assertAccepted(new TaskMessages.Withdraw(MAILS, "k0"), new Command.Destroy(queue("other")));
 		assertAccepted(task(MAILS, null, 1));
+	}
+
+	@Test
+	void tasksOfAGroupAreRefusedLikeOthersWhileItCanBePausedAndCanceled() {
+		raise(FeatureLevel.TASK_RECORDS);
+		raise(FeatureLevel.TASK_GROUPS);
+		assertAccepted(new Command.Create(MAILS, List.of(new Setting(Setting.CAPACITY, "100"))));
+		Call call = new Call(null, new byte[100_000], 0, 0, null, null, false, "tenant");
+		assertThat(fill((i) -> call.toCommand(MAILS))).isEqualTo(42);
+		assertThat(refusal(call.toCommand(MAILS))).contains("'mails'", "'tenant'");
+		shortage();
+		assertRefused(TaskGroupMessages.forward(MAILS, List.of(call)),
+				TaskGroupMessages.importAll(MAILS, List.of(new WholeTask(call, 0, null, false, false))));
+		assertAccepted(new TaskGroupMessages.Pause(MAILS, "tenant", 1), new TaskGroupMessages.Resume(MAILS, "tenant"),
+				new TaskGroupMessages.Consume(MAILS, 1, 1, 0, 1),
+				TaskGroupMessages.forward(MAILS, List.of(Call.cancellationOf(Subset.ofGroup("tenant")))));
 	}
 
 	@Test

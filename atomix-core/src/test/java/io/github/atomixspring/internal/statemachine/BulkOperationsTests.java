@@ -42,12 +42,15 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages;
 import io.github.atomixspring.internal.protocol.NumberedResult;
+import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
@@ -149,7 +152,10 @@ class BulkOperationsTests {
 			case CYCLIC_BARRIER ->
 				all.create(Setting.PARTIES).fill(each((id, i) -> new BarrierMessages.Arrive(id, i + 1)));
 			case TASK_QUEUE -> all.given(BulkOperationsTests::consume)
-				.fill(each((id, i) -> new TaskMessages.Submit(id, i, true, CONTENT)));
+				.fill(each((id, i) -> new TaskMessages.Submit(id, i, true, CONTENT)))
+				.fill(each((id, i) -> new TaskGroupMessages.Submit(id, i, true,
+						new Call(null, CONTENT, 0, 0, "key-" + i % 100, null, false, "group"))))
+				.then("cancel a group", one((id, n) -> new TaskGroupMessages.CancelAll(id, Subset.ofGroup("group"))));
 			case MESSAGE_BUS -> all.given(BulkOperationsTests::consume)
 				.fill(each((id, i) -> new BusMessages.Send(id, i, "consumer", CONTENT)));
 		};
