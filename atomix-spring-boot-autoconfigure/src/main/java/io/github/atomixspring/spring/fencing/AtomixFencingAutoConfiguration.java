@@ -55,7 +55,7 @@ public final class AtomixFencingAutoConfiguration {
 	}
 
 	/**
-	 * Fences the transaction managers.
+	 * Fences the transaction managers and the templates.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(EmbeddedDatabaseConnection.class)
@@ -73,6 +73,12 @@ public final class AtomixFencingAutoConfiguration {
 		static FencedManagers atomixFencedManagers(ObjectProvider<AtomixFencingProperties> properties,
 				ObjectProvider<ForeignTokens> foreignTokens, ListableBeanFactory beans) {
 			return new FencedManagers(properties::getObject, foreignTokens::getObject, beans);
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static FencedTemplates atomixFencedTemplates(FencedManagers managers, CommitCheckRegistrar locks) {
+			return new FencedTemplates(() -> Fence.currentWith(locks.manualLocks()), managers::statementsOf);
 		}
 
 	}

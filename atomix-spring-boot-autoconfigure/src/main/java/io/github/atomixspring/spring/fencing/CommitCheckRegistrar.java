@@ -78,7 +78,7 @@ final class CommitCheckRegistrar implements BeanPostProcessor, SmartInitializing
 		}
 	}
 
-	private List<Hold> manualLocks() {
+	List<Hold> manualLocks() {
 		NodeFencing tracked = this.locks;
 		return (tracked != null) ? tracked.manualLocks() : List.of();
 	}

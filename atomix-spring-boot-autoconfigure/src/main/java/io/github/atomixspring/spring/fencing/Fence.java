@@ -54,6 +54,13 @@ import org.springframework.util.Assert;
  * manager is fenced if its database has the table.
  * <li>All other transactions of a thread, such as those of JTA, Oracle or SQL Server,
  * only get the {@link CommitCheck}. Reactive transactions are not checked.
+ * <li>Outside of transactions, a {@code JdbcTemplate}, {@code JdbcClient} or
+ * {@code SimpleJdbcInsert} is fenced if it is a bean or in a field of a bean. Under a
+ * lock, each statement or batch that changes rows gets a fenced transaction of its own.
+ * Under other fences, and before statements such as {@code CALL} or {@code VACUUM}, only
+ * this instance's hold is checked. A {@code SELECT} counts as a read, even if it calls a
+ * function that writes. A statement with options of its own, as from
+ * {@code withQueryTimeout} of the {@code JdbcClient} bean, is not fenced.
  * <li>A transaction on a routing data source is fenced, but Atomix only manages the table
  * in the database that the data source uses when no routing key is set. You must create
  * and clean up the tables in its other databases yourself.
@@ -159,9 +166,18 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		}
 	}
 
+	void ensureHeldForStatement() {
+		if (!this.held.getAsBoolean()) {
+			throw refusal("The statement under the " + this + " was not run: this instance no longer holds it");
+		}
+	}
+
 	StaleTokenException stale(String reason) {
-		return new StaleTokenException("The transaction under the " + this + " is rolled back: " + reason
-				+ ((this.held instanceof ManualHold) ? ". " + Hold.UNLOCK_ADVICE : ""));
+		return refusal("The transaction under the " + this + " is rolled back: " + reason);
+	}
+
+	private StaleTokenException refusal(String problem) {
+		return new StaleTokenException(problem + ((this.held instanceof ManualHold) ? ". " + Hold.UNLOCK_ADVICE : ""));
 	}
 
 	@Override

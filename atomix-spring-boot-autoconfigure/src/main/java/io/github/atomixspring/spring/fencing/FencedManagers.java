@@ -17,6 +17,8 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +69,9 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 
 	private final Map<String, DataSource> dataSources = new ConcurrentHashMap<>();
 
+	private final Map<DataSource, StatementTransactions> statements = Collections
+		.synchronizedMap(new IdentityHashMap<>());
+
 	private final Supplier<AtomixFencingProperties> properties;
 
 	private final Supplier<ForeignTokens> foreignTokens;
@@ -96,8 +101,14 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 			table.fence(manager, this.foreignTokens.get());
 			this.tables.put(name, table);
 			this.dataSources.put(name, dataSource);
+			this.statements.computeIfAbsent(dataSource, (_) -> new StatementTransactions(table,
+					this.foreignTokens.get(), WorkTransactions.of(manager)::manualLocks));
 		}
 		return bean;
+	}
+
+	@Nullable StatementTransactions statementsOf(DataSource dataSource) {
+		return this.statements.get(dataSource);
 	}
 
 	private boolean needsTable(String manager) {

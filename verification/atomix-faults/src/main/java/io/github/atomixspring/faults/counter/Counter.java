@@ -24,19 +24,21 @@ import java.util.stream.Stream;
  * One of the counters, each of which has a lock of its own.
  *
  * @param way how its lock is taken
- * @param inDatabase whether it is a row of the database, and not an entry of a map
+ * @param place where it is, and how it is written
  */
-public record Counter(Way way, boolean inDatabase) {
+public record Counter(Way way, Place place) {
 
 	/**
 	 * A counter for each way and place.
 	 */
-	public static final List<Counter> ALL = Stream.of(Way.values())
-		.flatMap((way) -> Stream.of(new Counter(way, true), new Counter(way, false)))
-		.toList();
+	public static final List<Counter> ALL = Stream.of(Way.values()).flatMap(Counter::inEachPlace).toList();
+
+	private static Stream<Counter> inEachPlace(Way way) {
+		return Stream.of(Place.values()).map((place) -> new Counter(way, place));
+	}
 
 	public String name() {
-		return this.way.name().toLowerCase(Locale.ROOT) + ((this.inDatabase) ? "-database" : "-map");
+		return (this.way + "-" + this.place).toLowerCase(Locale.ROOT);
 	}
 
 	/**
@@ -58,6 +60,28 @@ public record Counter(Way way, boolean inDatabase) {
 		 * The {@code LockRegistry} of Spring Integration.
 		 */
 		REGISTRY
+
+	}
+
+	/**
+	 * The places of a counter.
+	 */
+	public enum Place {
+
+		/**
+		 * A row that a transaction writes.
+		 */
+		DATABASE,
+
+		/**
+		 * A row that a {@code JdbcClient} writes without a transaction.
+		 */
+		STATEMENT,
+
+		/**
+		 * An entry of a map.
+		 */
+		MAP
 
 	}
 

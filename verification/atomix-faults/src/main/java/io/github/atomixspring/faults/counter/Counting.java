@@ -34,11 +34,12 @@ import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.StaleWriteException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.spring.fencing.StaleTokenException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.integration.support.locks.LockRegistry;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -68,11 +69,11 @@ public class Counting {
 
 	private final LockRegistry<?> registry;
 
-	private final JdbcTemplate jdbc;
+	private final JdbcClient jdbc;
 
 	private final TransactionTemplate transactions;
 
-	Counting(Atomix atomix, LockedMethods methods, LockRegistry<?> registry, JdbcTemplate jdbc,
+	Counting(Atomix atomix, LockedMethods methods, LockRegistry<?> registry, JdbcClient jdbc,
 			TransactionTemplate transactions) {
 		this.atomix = atomix;
 		this.methods = methods;
@@ -82,8 +83,8 @@ public class Counting {
 	}
 
 	/**
-	 * Counts until ten increments were acknowledged. Half of the attempts in the database
-	 * take the lock inside their transaction, and the others around it.
+	 * Counts until ten increments were acknowledged. Half of the attempts with a
+	 * transaction take the lock inside their transaction, and the others around it.
 	 * @return all attempts
 	 */
 	public List<Increment> count(Counter counter) {
@@ -126,9 +127,11 @@ public class Counting {
 	}
 
 	public long read(Counter counter) {
-		return (counter.inDatabase())
-				? Objects.requireNonNull(this.jdbc.queryForObject(
-						"select coalesce(max(value), 0) from counter where name = ?", Long.class, counter.name()))
+		return (counter.place() != Counter.Place.MAP)
+				? this.jdbc.sql("select coalesce(max(value), 0) from counter where name = ?")
+					.param(counter.name())
+					.query(Long.class)
+					.single()
 				: map().getOrDefault(counter.name(), 0L);
 	}
 
@@ -183,8 +186,11 @@ public class Counting {
 		Increment make(boolean lockInside) {
 			long invoked = System.nanoTime();
 			try {
-				if (!this.counter.inDatabase()) {
+				if (this.counter.place() == Counter.Place.MAP) {
 					locked(this.counter, this::incrementEntry);
+				}
+				else if (this.counter.place() == Counter.Place.STATEMENT) {
+					locked(this.counter, this::incrementWithoutTransaction);
 				}
 				else if (lockInside) {
 					inTransaction(() -> locked(this.counter, this::incrementRow));
@@ -225,10 +231,29 @@ public class Counting {
 		private void incrementRow() {
 			readAndAdd();
 			this.refused = true;
-			Counting.this.jdbc.update(
-					"insert into counter values (?, ?) on conflict (name) do update set value = excluded.value",
-					this.counter.name(), this.value);
+			writeRow();
 			TransactionSynchronizationManager.registerSynchronization(this);
+		}
+
+		private void incrementWithoutTransaction() {
+			readAndAdd();
+			this.outcome = Outcome.UNKNOWN;
+			try {
+				writeRow();
+				this.outcome = Outcome.OK;
+			}
+			catch (StaleTokenException ex) {
+				this.outcome = Outcome.FAILED;
+				this.refused = true;
+				throw ex;
+			}
+		}
+
+		private void writeRow() {
+			Counting.this.jdbc
+				.sql("insert into counter values (?, ?) on conflict (name) do update set value = excluded.value")
+				.params(this.counter.name(), this.value)
+				.update();
 		}
 
 		@Override
