@@ -19,6 +19,7 @@ package io.github.atomixspring;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -257,6 +258,18 @@ final class PrimitiveRegistry {
 			}
 			return null;
 		});
+	}
+
+	/**
+	 * Returns the names of the task queues that are in use on this node.
+	 */
+	List<String> taskQueueNames() {
+		forgetCollected();
+		return this.instances.keySet()
+			.stream()
+			.filter((id) -> id.type() == PrimitiveType.TASK_QUEUE.code())
+			.map(PrimitiveId::name)
+			.toList();
 	}
 
 	/**

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.messaging;
 
+import java.util.List;
+import java.util.function.Supplier;
+
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.session.PrimitiveSession;
@@ -71,10 +74,11 @@ public final class Messaging {
 	/**
 	 * Creates the administration of the task queues.
 	 * @param sessions the sessions of the node
+	 * @param ownQueues gives the names of the queues that are in use on the node
 	 * @return the administration
 	 */
-	public static TaskQueueAdmin createTaskQueueAdmin(Sessions sessions) {
-		return new SessionTaskQueueAdmin(sessions);
+	public static TaskQueueAdmin createTaskQueueAdmin(Sessions sessions, Supplier<List<String>> ownQueues) {
+		return new SessionTaskQueueAdmin(sessions, ownQueues);
 	}
 
 }

@@ -30,6 +30,12 @@ import java.util.concurrent.CompletableFuture;
 public interface TaskQueueAdmin {
 
 	/**
+	 * Returns the sorted names of the queues that exist in the cluster or are in use on
+	 * this instance. The cluster may forget a queue that has no task, consumer or pause.
+	 */
+	CompletableFuture<List<String>> names();
+
+	/**
 	 * Counts the tasks of all queues. Prefer {@link #statuses}, which also tells what
 	 * holds them up.
 	 * @return the queues, sorted by name

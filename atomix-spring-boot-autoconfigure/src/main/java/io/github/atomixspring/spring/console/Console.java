@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
+import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.console.DetailQueries.TaskSelection;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ import org.springframework.util.StringUtils;
 final class Console {
 
 	private static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
-			"jobs.js", "tasks.js", "primitives.js", "cluster.js", "panels.js", "format.js", "dom.js");
+			"jobs.js", "tasks.js", "primitives.js", "cluster.js", "panels.js", "pointer.js", "format.js", "dom.js");
 
 	private static final Map<String, String> MEDIA_TYPES = Map.of("html", "text/html", "css", "text/css", "svg",
 			"image/svg+xml", "js", "text/javascript");
@@ -92,6 +93,9 @@ final class Console {
 		}
 		catch (IllegalArgumentException ex) {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, String.valueOf(ex.getMessage()));
+		}
+		catch (UnknownQueueException ex) {
+			return ConsoleResponse.text(HttpStatus.NOT_FOUND, String.valueOf(ex.getMessage()));
 		}
 	}
 

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.bridge.TaskSurveys;
 import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TimeTexts;
+import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -105,8 +106,7 @@ final class ConsoleOperations {
 			case "delete-dead-tasks" -> deadTasks(arguments, true);
 			case "pause-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::pause, "was paused");
 			case "resume-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::resume, "was resumed");
-			case "forget-queue" ->
-				forgetQueue(arguments.required("name"), arguments.number("mark"), arguments.number("count"));
+			case "forget-queue" -> forgetQueue(arguments);
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
@@ -163,19 +163,19 @@ final class ConsoleOperations {
 
 	private String task(ConsoleArguments arguments, BiFunction<String, Long, CompletableFuture<Boolean>> operation,
 			String done, String changed) {
-		String queue = arguments.required("name");
 		long id = arguments.number("task");
 		Assert.isTrue(id > 0, "'task' must be positive");
 		String key = arguments.optional("key", "");
+		String queue = existingQueue(arguments);
 		String task = "Task " + (key.isEmpty() ? id : "'" + key + "' (ID " + id + ")") + " of queue '" + queue + "' ";
 		Assert.state(await(operation.apply(queue, id)), () -> task + changed + ": nothing was done");
 		return task + done;
 	}
 
 	private String deadTasks(ConsoleArguments arguments, boolean delete) {
-		String queue = arguments.required("name");
 		long mark = arguments.number("mark");
 		long count = arguments.number("count");
+		String queue = existingQueue(arguments);
 		long done = await(
 				delete ? surveys().deleteSurveyed(queue, mark, count) : surveys().retrySurveyed(queue, mark, count));
 		Assert.state(done > 0,
@@ -186,15 +186,24 @@ final class ConsoleOperations {
 	}
 
 	private String queue(ConsoleArguments arguments, Function<String, CompletableFuture<?>> operation, String done) {
-		String queue = arguments.required("name");
+		String queue = existingQueue(arguments);
 		await(operation.apply(queue));
 		return "Task queue '" + queue + "' " + done;
 	}
 
-	private String forgetQueue(String queue, long mark, long count) {
+	private String forgetQueue(ConsoleArguments arguments) {
+		long mark = arguments.number("mark");
+		long count = arguments.number("count");
+		String queue = existingQueue(arguments);
 		long tasks = await(surveys().forgetSurveyed(queue, mark, count)).orElseThrow(() -> new IllegalStateException(
 				"Task queue '" + queue + "' has got a listener or a new task meanwhile: nothing was done"));
 		return "Task queue '" + queue + "' was removed with its tasks: " + tasks;
+	}
+
+	private String existingQueue(ConsoleArguments arguments) {
+		String queue = arguments.required("name");
+		UnknownQueueException.check(queue, await(this.atomix.taskQueueAdmin().names()));
+		return queue;
 	}
 
 	private TaskSurveys surveys() {
@@ -227,6 +236,9 @@ final class ConsoleOperations {
 		String message = String.valueOf(failure.getMessage());
 		if (failure instanceof IllegalArgumentException) {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, message);
+		}
+		if (failure instanceof UnknownQueueException) {
+			return ConsoleResponse.text(HttpStatus.NOT_FOUND, message);
 		}
 		if (failure instanceof IllegalStateException || failure instanceof NotLeadingException
 				|| failure instanceof NoSuchJobException || failure instanceof CommandRejectedException) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,7 @@ import io.github.atomixspring.internal.bridge.TaskSurveys;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.RequestArguments;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
@@ -86,16 +88,34 @@ final class DetailQueries {
 			Assert.isTrue(key.length() <= 2 * RequestArguments.MAX_LENGTH, "'key' has too many characters");
 			Assert.hasText(RequestArguments.check("key", strip(key)), "'key' must not be blank");
 		}
-		return this.tasks.ask(selection).join();
+		return checked(selection.queue(), this.tasks.ask(selection).join(),
+				(found) -> found.tasks().isEmpty() && found.finished().isEmpty());
 	}
 
 	// It is not shared, since a question must name the tasks that are there now.
 	Part<TaskSurveys.Survey> survey(String queue) {
+		return checked(queue, await(((TaskSurveys) this.atomix.taskQueueAdmin()).survey(queue)),
+				(survey) -> survey.tasks() == 0);
+	}
+
+	/**
+	 * Returns an answer, unless it is only empty because there is no such queue.
+	 */
+	private <T> Part<T> checked(String queue, Part<T> answer, Predicate<T> isEmpty) {
+		if (answer.value() == null || !isEmpty.test(answer.value())) {
+			return answer;
+		}
+		Part<List<String>> names = await(this.atomix.taskQueueAdmin().names());
+		if (names.value() == null) {
+			return new Part<>(null, names.problem());
+		}
+		UnknownQueueException.check(queue, names.value());
+		return answer;
+	}
+
+	private <T> Part<T> await(CompletableFuture<T> answer) {
 		Scheduler scheduler = Schedulers.of(this.atomix);
-		return Part
-			.until(scheduler, scheduler.nanoTime() + TIMEOUT.toNanos(),
-					((TaskSurveys) this.atomix.taskQueueAdmin()).survey(queue))
-			.join();
+		return Part.until(scheduler, scheduler.nanoTime() + TIMEOUT.toNanos(), answer).join();
 	}
 
 	void forgetAnswers() {

@@ -18,8 +18,10 @@ package io.github.atomixspring.spring.messaging;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.ConditionalOnSwitch;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -51,6 +53,12 @@ public final class AtomixTasksAutoConfiguration {
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 	@ConditionalOnAvailableEndpoint(TasksEndpoint.class)
 	static class EndpointConfiguration {
+
+		// The endpoint only knows an empty queue once its bean exists.
+		@Bean
+		static LazyInitializationExcludeFilter atomixTasksLazyInitializationExcludeFilter() {
+			return LazyInitializationExcludeFilter.forBeanTypes(DistributedTaskQueue.class);
+		}
 
 		@Bean
 		@ConditionalOnMissingBean

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
@@ -42,6 +43,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link Endpoint @Endpoint} that shows and pauses task queues, and retries or deletes
@@ -76,6 +78,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * A name with a slash or a backslash does not fit into a path. Give it as the parameter
  * {@code queue} instead, as in {@code GET ?queue=eu/mails}, or {@code POST /pause} with
  * {@code {"queue": "eu/mails"}}.
+ * <p>
+ * A queue that the cluster does not have, and that this instance does not use, gets a 404
+ * with the {@linkplain TaskQueueAdmin#names() existing names}. Over JMX, the operation
+ * fails with that message. Only a search still finds the finished tasks of such a queue.
  * <p>
  * A {@code POST} needs {@code management.endpoint.atomixtasks.access=unrestricted} and
  * the content type {@code application/json}. Its answer says how many tasks were
@@ -116,8 +122,12 @@ public class TasksEndpoint {
 	 */
 	@ReadOperation
 	public TasksDescriptor tasks(@Selector String queue, @Nullable TaskState state, @Nullable Integer offset) {
-		return new TasksDescriptor(await(() -> this.admin.tasks(queue,
-				Objects.requireNonNullElse(state, TaskState.DEAD), Objects.requireNonNullElse(offset, 0), PAGE_SIZE)));
+		List<TaskInfo> tasks = await(() -> this.admin.tasks(queue, Objects.requireNonNullElse(state, TaskState.DEAD),
+				Objects.requireNonNullElse(offset, 0), PAGE_SIZE));
+		if (tasks.isEmpty()) {
+			checkExists(queue);
+		}
+		return new TasksDescriptor(tasks);
 	}
 
 	/**
@@ -153,7 +163,11 @@ public class TasksEndpoint {
 				: await(() -> this.admin.details(queue, Objects.requireNonNullElse(state, TaskState.DEAD),
 						Objects.requireNonNullElse(offset, 0), PAGE_SIZE))
 					.stream();
-		return new DetailsDescriptor(found.map(TaskDescriptor::of).toList());
+		List<TaskDescriptor> tasks = found.map(TaskDescriptor::of).toList();
+		if (tasks.isEmpty()) {
+			checkExists(queue);
+		}
+		return new DetailsDescriptor(tasks);
 	}
 
 	/**
@@ -167,15 +181,22 @@ public class TasksEndpoint {
 	public SearchDescriptor search(String queue, @Nullable String key, @Nullable Long id) {
 		// The records are read last, so that a task that ends meanwhile is not missed.
 		if (key != null && id == null) {
-			return SearchDescriptor.of(await(() -> this.admin.find(queue, key)),
+			return found(queue, await(() -> this.admin.find(queue, key)),
 					await(() -> this.admin.findFinished(queue, key)));
 		}
 		if (id != null && key == null) {
-			return SearchDescriptor.of(await(() -> this.admin.findById(queue, id)),
+			return found(queue, await(() -> this.admin.findById(queue, id)),
 					await(() -> this.admin.findFinishedById(queue, id)).stream().toList());
 		}
 		String reason = "A search takes either a 'key' or an 'id'";
 		throw new InvalidEndpointRequestException(reason, reason);
+	}
+
+	private SearchDescriptor found(String queue, Optional<TaskDetails> task, List<FinishedTask> finished) {
+		if (task.isEmpty() && finished.isEmpty()) {
+			checkExists(queue);
+		}
+		return new SearchDescriptor(task.map(TaskDescriptor::of).stream().toList(), finished);
 	}
 
 	/**
@@ -193,6 +214,7 @@ public class TasksEndpoint {
 					: "This operation is for many tasks, and takes no 'id'";
 			throw new InvalidEndpointRequestException(reason, reason);
 		}
+		checkExists(queue);
 		if (id == null) {
 			return new ChangeDescriptor(await(() -> switch (operation) {
 				case RETRY_DEAD -> this.admin.retryDead(queue);
@@ -205,6 +227,22 @@ public class TasksEndpoint {
 		boolean found = await(
 				() -> (operation == Operation.RETRY) ? this.admin.retry(queue, id) : this.admin.delete(queue, id));
 		return new ChangeDescriptor(found ? 1 : 0);
+	}
+
+	private void checkExists(String queue) {
+		UnknownQueueException.check(queue, await(this.admin::names), !overrides(this, "queues", "statuses"));
+	}
+
+	/**
+	 * Returns whether a subclass overrides one of some methods. It may hide queues or the
+	 * content of tasks with that, and must not be bypassed.
+	 */
+	static boolean overrides(TasksEndpoint endpoint, String... methods) {
+		Class<?> type = ClassUtils.getUserClass(endpoint);
+		return Stream.of(TasksEndpoint.class.getMethods())
+			.filter((method) -> List.of(methods).contains(method.getName()))
+			.map((method) -> ClassUtils.getMostSpecificMethod(method, type))
+			.anyMatch((method) -> method.getDeclaringClass() != TasksEndpoint.class);
 	}
 
 	private static <T> T await(Supplier<CompletableFuture<T>> call) {
@@ -315,10 +353,6 @@ public class TasksEndpoint {
 	 */
 	public record SearchDescriptor(List<TaskDescriptor> tasks,
 			List<FinishedTask> finished) implements OperationResponseBody {
-
-		static SearchDescriptor of(Optional<TaskDetails> task, List<FinishedTask> finished) {
-			return new SearchDescriptor(task.map(TaskDescriptor::of).stream().toList(), finished);
-		}
 
 	}
 

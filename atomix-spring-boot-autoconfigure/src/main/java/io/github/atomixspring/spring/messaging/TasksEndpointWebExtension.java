@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -35,7 +36,6 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
-import org.springframework.util.ClassUtils;
 
 /**
  * Gives the failures of {@link TasksEndpoint} their HTTP status, and answers with the
@@ -70,11 +70,10 @@ class TasksEndpointWebExtension {
 	WebEndpointResponse<OperationResponseBody> tasks(@Selector String queue, @Nullable TaskState state,
 			@Nullable Integer offset, @Nullable String key, @Nullable Long id) {
 		return respond(() -> {
-			if (isOverridden("tasks", String.class, TaskState.class, Integer.class)) {
+			if (isOverridden("tasks")) {
 				return this.endpoint.tasks(queue, state, offset);
 			}
-			boolean hides = isOverridden("details", String.class, TaskState.class, Integer.class, String.class)
-					&& !isOverridden("search", String.class, String.class, Long.class);
+			boolean hides = isOverridden("details") && !isOverridden("search");
 			if (hides || (key == null && id == null)) {
 				return this.endpoint.details(queue, state, offset, key);
 			}
@@ -86,10 +85,8 @@ class TasksEndpointWebExtension {
 		});
 	}
 
-	// A subclass may hide queues or the content of tasks, and must not be bypassed.
-	private boolean isOverridden(String method, Class<?>... parameters) {
-		Class<?> type = ClassUtils.getUserClass(this.endpoint);
-		return ClassUtils.getMethod(type, method, parameters).getDeclaringClass() != TasksEndpoint.class;
+	private boolean isOverridden(String... methods) {
+		return TasksEndpoint.overrides(this.endpoint, methods);
 	}
 
 	@WriteOperation
@@ -111,6 +108,9 @@ class TasksEndpointWebExtension {
 		}
 		catch (InvalidEndpointRequestException ex) {
 			return failure(ex, WebEndpointResponse.STATUS_BAD_REQUEST);
+		}
+		catch (UnknownQueueException ex) {
+			return failure(ex, WebEndpointResponse.STATUS_NOT_FOUND);
 		}
 		catch (CommandRejectedException | IllegalStateException ex) {
 			return failure(ex, 409);

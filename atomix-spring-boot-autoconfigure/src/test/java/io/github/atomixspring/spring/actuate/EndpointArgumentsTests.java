@@ -20,8 +20,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.spring.messaging.AtomixTasksAutoConfiguration;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
@@ -63,6 +65,8 @@ class EndpointArgumentsTests {
 
 	private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+	private final DistributedTaskQueue<String> declared = SingleMember.atomix().taskQueue("order-mails", String.class);
+
 	private int port;
 
 	@Test
@@ -96,6 +100,7 @@ class EndpointArgumentsTests {
 					.getPort();
 				refusesBadArgumentsByName();
 				acceptsTheLongestNames();
+				refusesAnUnknownQueueWithTheExistingNames();
 				operatesQueuesAndLocksWithSlashes();
 			});
 	}
@@ -122,13 +127,35 @@ class EndpointArgumentsTests {
 		assertRefused("key", get("atomixtasks/a?key=" + tooLong));
 		assertRefused("state", get("atomixtasks/a?state=asleep"));
 		assertRefused("offset", get("atomixtasks/a?offset=-1"));
-		assertRefused("id", post("atomixtasks/a/retry", "{'id':-1}"));
+		assertRefused("id", post("atomixtasks/order-mails/retry", "{'id':-1}"));
 		assertRefused("name", get("atomixtransfer/" + tooLong));
 	}
 
 	private void acceptsTheLongestNames() throws Exception {
-		assertThat(get("atomixtasks/" + LONGEST + "?key=" + LONGEST).statusCode()).isEqualTo(200);
+		assertThat(get("atomixtasks/" + LONGEST).statusCode()).isEqualTo(404);
+		assertThat(get("atomixtasks/order-mails?key=" + LONGEST).statusCode()).isEqualTo(200);
 		assertThat(post("atomix/release-lock", "{'name':'" + LONGEST + "','token':1}").body()).contains("is not held");
+	}
+
+	private void refusesAnUnknownQueueWithTheExistingNames() throws Exception {
+		for (String query : List.of("/%s", "/%s?state=pending", "/%s?key=a", "/%s?id=1", "?queue=%s")) {
+			assertUnknown(get("atomixtasks" + query.formatted("Order-Mails")));
+			assertThat(get("atomixtasks" + query.formatted(this.declared.name())).statusCode()).isEqualTo(200);
+		}
+		for (String operation : List.of("pause", "resume", "retry", "delete", "retry-dead", "delete-dead", "forget")) {
+			String id = operation.matches("retry|delete") ? "'id':1" : "";
+			assertUnknown(post("atomixtasks/Order-Mails/" + operation, "{" + id + "}"));
+			assertUnknown(
+					post("atomixtasks/" + operation, "{'queue':'Order-Mails'" + (id.isEmpty() ? "" : ",") + id + "}"));
+			assertThat(post("atomixtasks/order-mails/" + operation, "{" + id + "}").statusCode()).isEqualTo(200);
+		}
+		assertThat(SingleMember.atomix().taskQueueAdmin().names().join()).doesNotContain("Order-Mails");
+	}
+
+	private static void assertUnknown(HttpResponse<String> response) {
+		assertThat(response.statusCode() + " " + response.body()).as(response.uri().toString())
+			.startsWith("404")
+			.contains("'Order-Mails'", "'order-mails'");
 	}
 
 	private void operatesQueuesAndLocksWithSlashes() throws Exception {

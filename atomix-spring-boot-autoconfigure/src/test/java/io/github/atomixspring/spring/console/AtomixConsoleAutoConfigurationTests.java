@@ -31,6 +31,7 @@ import io.github.atomixspring.docs.ConsoleLogin;
 import io.github.atomixspring.docs.ConsoleSecurity;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -208,7 +209,25 @@ class AtomixConsoleAutoConfigurationTests {
 			assertThat(this.lock.isLocked()).isTrue();
 			assertThat(post(RELEASE, form, SCRIPT, "Origin: " + this.origin)).isEqualTo(200);
 			assertThat(this.lock.isLocked()).isFalse();
+			operatesOnlyQueuesThatExist();
 		}, OPERATIONS);
+	}
+
+	private void operatesOnlyQueuesThatExist() throws Exception {
+		DistributedTaskQueue<String> queue = SingleMember.atomix().taskQueue("console-mails", String.class);
+		for (String path : List.of("/atomix/tasks?queue=", "/atomix/tasks?key=a&queue=", "/atomix/survey?queue=")) {
+			HttpResponse<String> unknown = get(path + "Console-Mails");
+			assertThat(unknown.statusCode() + " " + unknown.body()).startsWith("404").contains("'console-mails'");
+			assertThat(get(path + queue.name()).statusCode()).isEqualTo(200);
+		}
+		for (String operation : List.of("pause-queue", "resume-queue", "forget-queue", "retry-task", "delete-task",
+				"retry-dead-tasks", "delete-dead-tasks")) {
+			assertThat(post("/atomix/operations/" + operation, "name=Console-Mails&task=1&mark=1&count=1", SCRIPT))
+				.as(operation)
+				.isEqualTo(404);
+		}
+		assertThat(post("/atomix/operations/pause-queue", "name=console-mails", SCRIPT)).isEqualTo(200);
+		assertThat(post("/atomix/operations/resume-queue", "name=" + queue.name(), SCRIPT)).isEqualTo(200);
 	}
 
 	@ParameterizedTest

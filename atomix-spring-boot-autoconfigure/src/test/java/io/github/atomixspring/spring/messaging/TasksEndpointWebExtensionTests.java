@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -53,6 +55,7 @@ class TasksEndpointWebExtensionTests {
 
 	@BeforeEach
 	void addTask() {
+		given(this.admin.names()).willReturn(CompletableFuture.completedFuture(List.of("mails")));
 		given(this.admin.statuses())
 			.willReturn(CompletableFuture.completedFuture(List.of(new TaskQueueStatus(QUEUE, false, 0, 0))));
 		given(this.admin.retries("mails")).willReturn(CompletableFuture.completedFuture(new TaskRetryCounts(0, 0)));
@@ -89,6 +92,9 @@ class TasksEndpointWebExtensionTests {
 		});
 		assertThat(web.queues(null, null, null, null, null).getBody()).isEqualTo(new QueuesDescriptor(List.of()));
 		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isEqualTo(new TasksDescriptor(List.of()));
+		WebEndpointResponse<?> unknown = web.perform("mials", TasksEndpoint.Operation.PAUSE, null);
+		assertThat(unknown.getStatus()).isEqualTo(404);
+		assertThat(unknown.getBody()).asString().contains("mials").doesNotContain("mails");
 	}
 
 	@Test
