@@ -74,6 +74,17 @@ public record WorkProblems(int maxNamed) {
 		return problems;
 	}
 
+	/**
+	 * Returns what someone who looks should be reminded of, but what is no reason for an
+	 * alert.
+	 */
+	public List<String> ofPauses(Inventory inventory) {
+		List<String> problems = new ArrayList<>();
+		add(problems, inventory, "a pause", (queue) -> figure(queue, "paused") > 0 && figure(queue, "pending") > 0,
+				(queue) -> count(figure(queue, "pending"), "due task", "due tasks") + ", but is paused");
+		return problems;
+	}
+
 	private void add(List<String> problems, Inventory inventory, String kind, Predicate<PrimitiveSummary> affected,
 			Function<PrimitiveSummary, String> description) {
 		List<PrimitiveSummary> queues = inventory.primitives()

@@ -48,6 +48,7 @@ final class ApplicationWarnings {
 		}
 		if (inventory.value() != null) {
 			warnings.addAll(PROBLEMS.ofQueues(inventory.value()));
+			warnings.addAll(PROBLEMS.ofPauses(inventory.value()));
 		}
 		else {
 			warnings.add("The state of tasks and locks is not known: " + inventory.problem());

@@ -76,6 +76,8 @@ import org.springframework.context.annotation.Import;
  * session timeout.
  * <p>
  * While the mouse is on the button of an operation, the rows stand still for up to 10 s.
+ * A tap on a button that has just taken the place of another one does the same, and
+ * nothing else.
  * <p>
  * The page polls twice a second while it is visible, so it can miss shorter events. Use
  * metrics to count those. While no page is open, an instance only notices takeovers, its
@@ -112,6 +114,7 @@ import org.springframework.context.annotation.Import;
  * <li>A task queue has dead tasks: Fix the cause, and retry or delete them.
  * <li>A task queue has waiting tasks, but no listener: Start an instance with a
  * {@code @TaskListener} for it, or forget the queue under <em>Tasks</em>.
+ * <li>A paused task queue has due tasks: Resume it when you are ready.
  * <li>One instance has the only copy of the data: Start another instance, or turn on
  * persistence. A single instance with persistence is healthy. A single instance without a
  * registry always has this warning.
@@ -129,7 +132,7 @@ import org.springframework.context.annotation.Import;
  * <h2>Operations</h2>
  * <p>
  * Each operation has its own path below {@code /atomix/operations}. The console of any
- * instance offers it, unless noted.
+ * instance offers it, unless noted. A task queue that does not exist gets a 404.
  * <ul>
  * <li>{@code pause-job}, {@code resume-job}, {@code run-job}: Pause, resume or run a job.
  * <li>{@code repeat-run}: Run a job for a tick of its history that has not succeeded,

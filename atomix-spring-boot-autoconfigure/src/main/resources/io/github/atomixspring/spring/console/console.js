@@ -1,9 +1,10 @@
 // Asks the application for the state, keeps what was last known, and carries out operations.
 
 import { sample, WINDOW } from './cluster.js';
-import { h, keepingFocus, update } from './dom.js';
-import { number } from './format.js';
+import { focusNear, h, keepingFocus, placeOf, update } from './dom.js';
+import { number, withTick } from './format.js';
 import { offsetOf, readProblem } from './panels.js';
+import { hasMoved, isAiming, noteLayout, stopAiming } from './pointer.js';
 import * as views from './views.js';
 
 const INTERVAL = 500;
@@ -11,8 +12,8 @@ const DETAILS_INTERVAL = 2000;
 const MIN_PAUSE = 100;
 const STATE_TIMEOUT = 3000;
 const OPERATION_TIMEOUT = 30000;
-const HOLD = 10000;
 const THEME = 'atomix-console-theme';
+const VIEW = 'atomix-console-view';
 const UNKNOWN = 'The operation may have taken effect: check before you repeat it';
 
 const element = (id) => document.getElementById(id);
@@ -20,8 +21,8 @@ const element = (id) => document.getElementById(id);
 // Histories of jobs and lists of tasks by their id: { path, value, valuePath, time, problem, asked, answered, isShown }.
 const details = new Map();
 
-// The operation whose button the mouse has last moved on: { action, at }, or null.
-let aim = null;
+// Where the focus has last been in the main part of the page.
+let lastPlace = [];
 
 const page = {
 	state: null,
@@ -31,6 +32,8 @@ const page = {
 	// The last answers, which outlast an outage: { value, time, filter }.
 	inventory: null,
 	jobs: null,
+	// The names of the task queues, as they were without a filter.
+	queueNames: [],
 	// When each member last answered, and how far it was: { time, lastIndex }.
 	heard: new Map(),
 	samples: [],
@@ -51,7 +54,7 @@ const page = {
 	// The last answer stays until that for a new path arrives, so that its buttons keep the focus.
 	details(id, path) {
 		const part = details.get(id) ?? {};
-		details.set(id, Object.assign(part, part.path !== path && { path, asked: -Infinity }, { isShown: true }));
+		details.set(id, Object.assign(part, part.path !== path && { path, asked: -Infinity, problem: null }, { isShown: true }));
 		return part;
 	},
 };
@@ -101,6 +104,7 @@ async function poll() {
 	try {
 		if (!page.frozen && !document.hidden) {
 			await refresh();
+			noteLayout();
 			render();
 			await checkPermissions();
 			loadDetails();
@@ -111,11 +115,11 @@ async function poll() {
 	}
 }
 
-async function refresh() {
+async function refresh(evenIfFrozen) {
 	const filter = element('filter').value.trim();
 	try {
 		const state = await (await request(`state?${new URLSearchParams({ filter, offset: offsetOf(page, 'jobs') })}`, STATE_TIMEOUT)).json();
-		if (!page.frozen) {
+		if (evenIfFrozen || !page.frozen) {
 			accept(state, filter);
 		}
 	}
@@ -163,6 +167,7 @@ async function loadDetails() {
 		const { value, problem } = await read(path);
 		if (part.path === path && asked > (part.answered ?? 0)) {
 			Object.assign(part, { problem, answered: asked }, (value || part.valuePath !== path) && { value, valuePath: path, time: page.state.time });
+			noteLayout();
 			render();
 		}
 	}));
@@ -187,6 +192,9 @@ function accept(state, filter) {
 			page[part] = { value: state[part].value, time: state.time, filter };
 		}
 	}
+	if (page.inventory?.filter === '') {
+		page.queueNames = page.inventory.value.primitives.filter(({ type }) => type === 'TASK_QUEUE').map(({ name }) => name).sort();
+	}
 	page.grantTimes = page.inventory ? grantTimes(page.inventory) : page.grantTimes;
 	page.heard = new Map(state.members.map(({ member, status }) => [
 		member.id, status ? { time: state.time, lastIndex: status.lastIndex } : page.heard.get(member.id)]));
@@ -196,11 +204,12 @@ function accept(state, filter) {
 
 function render() {
 	const verdict = views.verdict(page);
+	const isHeld = isAiming();
 	// A hidden page asks nothing, so its tab must not go on saying that all is well.
 	document.title = `${document.hidden ? '' : `${verdict.title} · `}${page.state?.application ?? 'Atomix'} console`;
 	document.body.dataset.severity = verdict.severity;
 	document.body.classList.toggle('outdated', Boolean(page.failure));
-	update(element('verdict'), h('h2', verdict.title), h('p', verdict.detail));
+	renderBanner(verdict, page.state?.consensus.problems ?? [], isHeld);
 	page.showsCluster = location.hash === '#cluster-details';
 	for (const [view, isShown] of [['overview', !page.showsCluster], ['cluster-details', page.showsCluster]]) {
 		element(`${view}-view`).hidden = !isShown;
@@ -208,11 +217,21 @@ function render() {
 	}
 	if (page.state) {
 		details.forEach((part) => { part.isShown = false; });
-		// Nothing may move under a mouse that is about to click. The verdict stays live.
-		const held = aim && performance.now() - aim.at < HOLD ? ['problems', 'panels'] : [];
-		keepingFocus(() => Object.entries(views.regions(page)).forEach(([id, content]) => held.includes(id) || update(element(id), content)));
+		keepingFocus(() => Object.entries(views.regions(page)).forEach(([id, content]) => (isHeld && id === 'panels') || update(element(id), content)));
 		details.forEach((part, id) => part.isShown || details.delete(id));
 	}
+}
+
+/** While the rows stand still, the banner keeps its height, and problems that need a new line go beside the verdict. */
+function renderBanner(verdict, problems, isHeld) {
+	const banner = element('banner');
+	banner.style.height = isHeld ? `${banner.getBoundingClientRect().height}px` : '';
+	const lines = isHeld ? element('problems').children.length : problems.length;
+	const others = problems.slice(lines);
+	const detail = verdict.severity === 'WARNING' ? [...others, verdict.detail] : [verdict.detail, ...others];
+	element('verdict').classList.toggle('crowded', others.length > 0);
+	update(element('verdict'), h('h2', verdict.title), h('p', detail.join('. ')));
+	update(element('problems'), problems.slice(0, lines).map((problem) => h('li', problem)));
 }
 
 function ask({ question, consequence, label }) {
@@ -235,7 +254,6 @@ function tell(severity, text) {
 
 /** Carries out what the button stood for when it was pressed, whatever its row has become since. */
 async function perform(pressed) {
-	aim = null;
 	const report = (severity, text) => tell(severity, `${pressed.question.slice(0, -1)}: ${text}`);
 	const action = pressed.counted ? await withSurvey(pressed, report) : pressed;
 	if (!action || !await ask(action)) {
@@ -245,12 +263,15 @@ async function perform(pressed) {
 	try {
 		const csrf = await (await request('csrf', OPERATION_TIMEOUT)).json();
 		const response = await post(action.operation, action.parameters, csrf, OPERATION_TIMEOUT);
-		tell('GOOD', await response.text());
+		tell('GOOD', withTick(await response.text()));
 	}
 	catch (error) {
 		report('CRITICAL', error instanceof Refusal ? error.message : `No answer. ${UNKNOWN}`);
 	}
-	aim = null;
+	// Even a frozen view must not go on offering what has just been done.
+	await refresh(true);
+	stopAiming();
+	render();
 	details.forEach((part) => { part.asked = -Infinity; });
 	loadDetails();
 }
@@ -284,7 +305,10 @@ function applyTheme() {
 const buttons = {
 	cancel: () => element('question').close(),
 	confirm: () => element('question').close('yes'),
-	dismiss: () => update(element('outcome')),
+	dismiss() {
+		update(element('outcome'));
+		focusNear(lastPlace);
+	},
 	dark() {
 		sessionStorage.setItem(THEME, document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark');
 		applyTheme();
@@ -303,24 +327,50 @@ function choose(values) {
 	loadDetails();
 }
 
+/** Moves the text of the filter to the search for a task. */
+async function searchIn(queue) {
+	page.expanded.add(`tasks ${queue}`);
+	page.choices.set(`key ${queue}`, element('filter').value);
+	element('filter').value = '';
+	await refresh(true);
+	render();
+	document.querySelector(`[data-choice="${CSS.escape(`key ${queue}`)}"]`)?.focus();
+	loadDetails();
+}
+
+function saveView() {
+	sessionStorage.setItem(VIEW, JSON.stringify({ filter: element('filter').value, expanded: [...page.expanded], choices: [...page.choices] }));
+}
+
+function restoreView() {
+	const view = JSON.parse(sessionStorage.getItem(VIEW));
+	sessionStorage.removeItem(VIEW);
+	if (view && performance.getEntriesByType('navigation')[0]?.type === 'reload') {
+		element('filter').value = view.filter;
+		Object.assign(page, { expanded: new Set(view.expanded), choices: new Map(view.choices) });
+	}
+}
+
 // Another filter starts at the first page of the jobs.
 element('filter').addEventListener('input', () => page.choices.delete('jobs'));
 element('panels').addEventListener('input', ({ target }) => choose({ [target.dataset.choice]: target.value }));
 
-document.addEventListener('pointermove', ({ target, pointerType }) => {
-	const action = pointerType === 'mouse' && target.closest?.('#panels [data-action]')?.dataset.action;
-	aim = action ? { action, at: performance.now() } : null;
-});
-['wheel', 'keydown'].forEach((type) => document.addEventListener(type, () => { aim = null; }, { passive: true }));
+document.querySelector('main').addEventListener('focusin', ({ target }) => { lastPlace = placeOf(target); });
 
 document.addEventListener('click', ({ target }) => {
 	const button = target.closest('button');
-	if (button?.dataset.action && aim && aim.action !== button.dataset.action) {
-		aim = { action: button.dataset.action, at: performance.now() };
-		tell('WARNING', 'The rows have moved under the pointer. Check the row, and click again');
+	if (button?.dataset.action && hasMoved(button.dataset.action)) {
+		tell('WARNING', 'The rows have moved, and now stand still. Check the row, and press again');
+		return;
 	}
-	else if (button?.dataset.action) {
+	if (button && button.id !== 'dismiss') {
+		stopAiming();
+	}
+	if (button?.dataset.action) {
 		perform(JSON.parse(button.dataset.action));
+	}
+	else if (button?.dataset.search) {
+		searchIn(button.dataset.search);
 	}
 	else if (button?.dataset.choose && button.ariaDisabled !== 'true') {
 		choose(JSON.parse(button.dataset.choose));
@@ -338,8 +388,10 @@ document.addEventListener('click', ({ target }) => {
 	}
 });
 
+restoreView();
 poll();
 document.addEventListener('visibilitychange', render);
+window.addEventListener('pagehide', saveView);
 window.addEventListener('hashchange', render);
 systemIsDark.addEventListener('change', applyTheme);
 applyTheme();

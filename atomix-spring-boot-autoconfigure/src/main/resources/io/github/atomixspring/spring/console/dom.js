@@ -43,15 +43,23 @@ export function update(parent, ...children) {
 	}
 }
 
-/** Makes a change, after which the focus is on the nearest harmless button if its own element is gone. */
+/** Returns an element and its ancestors, the nearest first. The neighbors of a row come after it. */
+export function placeOf(element) {
+	const neighbors = element?.matches('tr') ? [element.nextElementSibling, element.previousElementSibling].filter(Boolean) : [];
+	return element ? [element, ...neighbors, ...placeOf(element.parentElement)] : [];
+}
+
+/** Focuses the first element of a place, or else the nearest row or panel. Another button could be pressed by mistake. */
+export function focusNear(place) {
+	place.find((each, index) => each.isConnected && (index === 0 || each.hasAttribute('tabindex')))?.focus({ preventScroll: true });
+}
+
+/** Makes a change, after which the focus stays nearby if its own element is gone. */
 export function keepingFocus(change) {
-	const path = [];
-	for (let each = document.activeElement; each; each = each.parentElement) {
-		path.push(each);
-	}
+	const place = placeOf(document.activeElement);
 	change();
-	if (path[0]?.isConnected === false) {
-		path.filter((each) => each.isConnected).map((each) => each.querySelector('button:not([data-action])')).find(Boolean)?.focus({ preventScroll: true });
+	if (place[0]?.isConnected === false) {
+		focusNear(place);
 	}
 }
 

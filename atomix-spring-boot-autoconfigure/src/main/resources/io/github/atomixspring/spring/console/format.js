@@ -9,6 +9,8 @@ const times = new Intl.DateTimeFormat('en-US', { timeStyle: 'medium', hourCycle:
 const days = new Intl.DateTimeFormat('en-US', { month: 'short', day: 'numeric' });
 const dates = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
 
+export const ZONE = new Intl.DateTimeFormat('en-US', { timeZoneName: 'short' }).formatToParts().find(({ type }) => type === 'timeZoneName').value;
+
 export const number = (value) => numbers.format(value);
 export const sum = (values) => values.reduce((total, value) => total + value, 0);
 export const words = (constant) => constant[0] + constant.slice(1).toLowerCase().replaceAll('_', ' ');
@@ -35,6 +37,9 @@ export function clock(instant) {
 	return (days.format(date) === days.format() ? '' : `${days.format(date)}, `) + times.format(date);
 }
 
+/** Writes the planned time in the outcome of a repeated run as the history does. */
+export const withTick = (text) => text.replace(/(?<=^Job '.*' was triggered for )\d{4}-\d\d-\d\dT[\d:.]+Z/, clock);
+
 export function timeSpan(millis) {
 	const [size, unit] = [[86400000, 'd'], [3600000, 'h'], [60000, 'min']].find(([each]) => millis >= 2 * each) ?? [1000, 's'];
 	return `${Math.round(millis / size)} ${unit}`;
@@ -47,6 +52,9 @@ export function relative(instant, state) {
 	const text = ahead > 0 ? `in ${span}` : `${span} ago`;
 	return h('time', { datetime: instant, title: clock(instant) }, Math.abs(ahead) < 500 ? 'just now' : text);
 }
+
+/** Like 'relative', for what has happened. It can be later than the time of a frozen view. */
+export const ago = (instant, state) => relative(instant, Date.parse(instant) > Date.parse(state.time) ? { time: instant } : state);
 
 /** Reads a duration in the format of ISO 8601. */
 export function seconds(duration) {

@@ -9,7 +9,7 @@ export const FIRST_ROWS = 5;
 const PAGE_SIZE = 20;
 
 export function panel(id, title, count, ...content) {
-	return h('section.panel.card', { id, 'data-key': id, 'aria-label': title },
+	return h('section.panel.card', { id, 'data-key': id, 'aria-label': title, tabindex: -1 },
 		h('h2', title, count !== null && [' ', h('span.count', number(count))]), content);
 }
 
@@ -73,9 +73,9 @@ export function table(title, columns, items, details = () => null) {
 		const key = [item.type, item.name, item.partition, item.id].join();
 		const below = details(item);
 		return [
-			h('tr', { role: 'row', 'data-key': key }, cells.map(([label, cell], i) => (i === 0
+			h('tr', { role: 'row', 'data-key': key, tabindex: -1 }, cells.map(([label, cell], i) => (i === 0
 				? h('th', { role: 'rowheader', scope: 'row' }, cell(item)) : h('td', { role: 'cell', 'data-key': label, 'data-label': label }, cell(item))))),
-			below && h('tr.details', { role: 'row', 'data-key': `details ${key}` }, h('td', { role: 'cell', colspan: cells.length }, below)),
+			below && h('tr.details', { role: 'row', 'data-key': `details ${key}`, tabindex: -1 }, h('td', { role: 'cell', colspan: cells.length }, below)),
 		];
 	};
 	return h('table', { role: 'table', 'aria-label': title },

@@ -3,7 +3,7 @@
 import { h } from './dom.js';
 import { badge, name, NONE, number, sum, timeSpan, words } from './format.js';
 import { button, expandable, FIRST_ROWS, lastKnown, panel, table } from './panels.js';
-import { queueColumns, tasksOf } from './tasks.js';
+import { queueColumns, searchHint, tasksOf } from './tasks.js';
 
 const is = (wanted) => (type) => type === wanted;
 const holder = (item) => name(item.holder ?? NONE);
@@ -22,7 +22,7 @@ function inventoryNotice({ state, inventory, filter }) {
 }
 
 /** Without a text for that, a panel that has nothing to show is left out. */
-function primitives(page, { id, title, isOfType, isInUse, empty, staysFiltered }, columns, details) {
+function primitives(page, { id, title, isOfType, isInUse, empty, unmatched }, columns, details) {
 	if (!page.inventory) {
 		return null;
 	}
@@ -30,7 +30,8 @@ function primitives(page, { id, title, isOfType, isInUse, empty, staysFiltered }
 	const items = all.filter(({ type }) => isOfType(type));
 	const total = sum(Object.keys(counts).filter(isOfType).map((type) => counts[type]));
 	if (total === 0) {
-		return (empty || (staysFiltered && page.inventory.filter)) && panel(id, title, 0, h('p.empty', page.inventory.filter ? 'Nothing matches the filter.' : empty));
+		const text = page.inventory.filter ? unmatched ?? (empty && 'No name matches the filter.') : empty;
+		return text ? panel(id, title, 0, h('div.empty', text)) : null;
 	}
 	return panel(id, title, total, expandable(page, id, items, total, FIRST_ROWS,
 		(shown) => table(title, { Name: (item) => name(item.name), ...columns }, shown, details), isInUse));
@@ -47,7 +48,7 @@ function waiters({ waiting, next }, severity) {
 
 function taskQueues(page) {
 	const isInUse = (queue) => page.expanded.has(`tasks ${queue.name}`);
-	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE'), isInUse, staysFiltered: true }, queueColumns(page), (queue) => tasksOf(page, queue));
+	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE'), isInUse, unmatched: searchHint(page) }, queueColumns(page), (queue) => tasksOf(page, queue));
 }
 
 function locks(page) {

@@ -1,10 +1,13 @@
 // The row of a task queue, and the tasks below it.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative, rootCause, timeSpan, words } from './format.js';
+import { ago, badge, clock, excerpt, name, NONE, number, relative, rootCause, timeSpan, words } from './format.js';
 import { button, choice, expandable, FIRST_ROWS, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
 
 const FIRST_TASKS = 3;
+
+// As in RequestArguments.
+const MAX_KEY_LENGTH = 256;
 
 // The labels of the lists by the names of their figures, the most urgent first.
 const STATES = { dead: 'Dead', retrying: 'Retrying', pending: 'Due', delayed: 'Delayed', running: 'Running' };
@@ -42,10 +45,16 @@ function pauseOrResume(page, { name: queue, figures }) {
 			'No listener gets a task until it is resumed. Running tasks continue, and new ones can be submitted.');
 }
 
+/** Says where a task is found, since the filter is the first field that offers itself for a key. */
+export function searchHint({ queueNames }) {
+	return ['No queue has such a name. To find a task by its key or ID, search under “Tasks” of its queue.',
+		h('div.actions', queueNames.slice(0, FIRST_ROWS).map((queue) => h('button', { 'data-key': queue, 'data-search': queue }, 'Search in ', name(queue))))];
+}
+
 export function tasksOf(page, { name: queue, figures }) {
 	const [stateId, keyId] = [`state ${queue}`, `key ${queue}`];
 	if (!page.expanded.has(`tasks ${queue}`)) {
-		page.choices.delete(stateId);
+		[stateId, keyId].forEach((id) => page.choices.delete(id));
 		return null;
 	}
 	// It is chosen once, so that the list does not change its subject while someone reads it.
@@ -58,12 +67,16 @@ export function tasksOf(page, { name: queue, figures }) {
 	const offset = Math.min(offsetOf(page, `${state} ${queue}`), lastOffset(figures[state] ?? 0));
 	const tabs = Object.entries(STATES).map(([each, label]) => choice({ [stateId]: each, [keyId]: '' },
 		{ 'aria-label': `${label} tasks: ${queue}`, 'aria-pressed': String(!isSearch && each === state) }, label, ' ', h('small', number(figures[each] ?? 0))));
+	// Only another page of the same list may stand in, since any other answer would be taken for the new one.
+	const show = (found, isCurrent) => (isCurrent || (!isSearch && !found.selection.key && listOf(found) === state)
+		? results(page, found, figures, isCurrent) : h('p.empty', isSearch ? 'Searching' : 'Loading'));
 	return h('div.inset',
 		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs), h('input', {
 			type: 'search', value: key, 'data-choice': keyId, maxlength: 512, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
 			placeholder: 'Find a task by its key or ID', 'aria-label': `Find a task by its key or ID: ${queue}`,
 		})),
-		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found, isCurrent) => results(page, found, figures, isCurrent)),
+		key.trim().length > MAX_KEY_LENGTH ? h('p.empty', `No task has this key, since a key has at most ${MAX_KEY_LENGTH} characters.`)
+			: onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, show),
 		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
 }
 
@@ -84,14 +97,14 @@ function results(page, found, figures, isCurrent) {
 	if (tasks.length + finished.length === 0) {
 		return h('p.empty', key
 			? ['No task has exactly the key or ID “', name(key.trim()), '”.',
-				h('small.line', 'Check the text and the queue. Finished tasks are only remembered for a while.')]
+				h('small.line', 'Check the text and the queue. A task that still waits in the outbox is not found, and finished ones are only remembered for a while.')]
 			: `No task is ${STATES[listOf(found)].toLowerCase()}.`);
 	}
 	return [tasks.length > 0 && list(page, found, figures, isCurrent), finished.length > 0 && records(page, queue, finished)];
 }
 
 function records(page, queue, finished) {
-	const time = (instant) => (instant ? [clock(instant), h('small.line', relative(instant, page.state))] : NONE);
+	const time = (instant) => (instant ? [clock(instant), h('small.line', ago(instant, page.state))] : NONE);
 	const columns = {
 		'Finished task': ({ id, key, outcome }) => [badge(OUTCOMES[outcome], words(outcome)), ' ', name(key ?? `Task ${id}`), key && h('small.line', `ID ${id}`)],
 		Submitted: ({ submittedAt }) => time(submittedAt),
@@ -143,7 +156,7 @@ function describeTask({ id, key, state, orderingKey, payload, size }) {
 }
 
 function describeAttempts({ attempts, failure }, state) {
-	return [number(attempts), failure && [h('small', ', last failed ', relative(failure.time, state)), excerpt(failure.exception), rootCause(failure.stackTrace)]];
+	return [number(attempts), failure && [h('small', ', last failed ', ago(failure.time, state)), excerpt(failure.exception), rootCause(failure.stackTrace)]];
 }
 
 function taskDetails({ id, payload, size, failure }) {

@@ -2,7 +2,7 @@
 
 import { clusterDetails, role } from './cluster.js';
 import { h } from './dom.js';
-import { badge, clock, figure, name, number, seconds, words } from './format.js';
+import { badge, clock, figure, name, number, seconds, withTick, words, ZONE } from './format.js';
 import { jobs } from './jobs.js';
 import { expandable, FIRST_ROWS, panel } from './panels.js';
 import { primitivePanels } from './primitives.js';
@@ -38,8 +38,7 @@ export function regions(page) {
 		...view,
 		application: name(application ?? 'Atomix'),
 		cluster: consensus.cluster && ['cluster ', name(consensus.cluster)],
-		viewpoint: ['Seen from ', h('b', node), isReadOnly && ' · read-only'],
-		problems: consensus.problems.map((problem) => h('li', problem)),
+		viewpoint: ['Seen from ', h('b', node), ` · times in ${ZONE}`, isReadOnly && ' · read-only'],
 	};
 }
 
@@ -79,7 +78,7 @@ function persistence(status) {
 function events(page) {
 	const items = page.state.events;
 	const entry = (event) => h('li', { 'data-key': event.number, 'data-severity': event.severity },
-		h('span', event.text), h('time', { datetime: event.time }, event.late && 'before ', clock(event.time)));
+		h('span', withTick(event.text)), h('time', { datetime: event.time }, event.late && 'before ', clock(event.time)));
 	return panel('events', 'Recent events', null, items.length === 0 ? h('p.empty', 'Nothing has changed.')
 		: expandable(page, 'events', items, items.length, FIRST_EVENTS, (shown) => h('ol', shown.map(entry))));
 }

@@ -66,6 +66,15 @@ class ApplicationWarningsTests {
 	}
 
 	@Test
+	void pausedQueueIsAWarningOnceATaskIsDue() {
+		assertThat(warnings(new JobPage(List.of(), 0, 0), queue("idle", Map.of("paused", 1L, "consumers", 1L)),
+				queue("held", Map.of("paused", 1L, "pending", 7L, "consumers", 1L))))
+			.singleElement()
+			.asString()
+			.contains("'held'", "7", "paused");
+	}
+
+	@Test
 	void whatIsNotKnownIsAWarning() {
 		assertThat(ApplicationWarnings.of(new Part<>(null, "Too late"), new Part<>(null, "Too late"))).satisfiesExactly(
 				(text) -> assertThat(text).contains("jobs", "Too late"),

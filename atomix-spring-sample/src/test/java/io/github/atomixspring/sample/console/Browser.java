@@ -29,12 +29,15 @@ import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Point;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.interactions.PointerInput;
+import org.openqa.selenium.interactions.Sequence;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -115,6 +118,28 @@ final class Browser implements AutoCloseable {
 	 */
 	void click() {
 		new Actions(this.driver).click().perform();
+	}
+
+	/**
+	 * Returns the middle of an element in the window, which it scrolls there.
+	 */
+	Point centerOf(String selector) {
+		List<?> center = (List<?>) evaluate("(arguments[0].scrollIntoView({ block: 'center' }), "
+				+ "(({ x, y, width, height }) => [x + width / 2, y + height / 2])(arguments[0].getBoundingClientRect()))",
+				find(selector));
+		return new Point(((Number) center.get(0)).intValue(), ((Number) center.get(1)).intValue());
+	}
+
+	void tap(Point point) {
+		PointerInput finger = new PointerInput(PointerInput.Kind.TOUCH, "finger");
+		this.driver.perform(List.of(new Sequence(finger, 0)
+			.addAction(finger.createPointerMove(Duration.ZERO, PointerInput.Origin.viewport(), point))
+			.addAction(finger.createPointerDown(0))
+			.addAction(finger.createPointerUp(0))));
+	}
+
+	void reload() {
+		this.driver.navigate().refresh();
 	}
 
 	WebElement focused() {

@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -58,6 +60,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Point;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -158,7 +161,11 @@ class ConsoleIntegrationTests {
 		showsAQueueWhoseTasksKeepFailing();
 		showsClusterDetailsWithoutForbiddenButtons();
 		freezesAndChangesColors();
-		assertThat(browser.complaints()).singleElement().asString().contains("take-snapshot", "403");
+		// The page can still be asking for the tasks of the queue that it has forgotten.
+		assertThat(browser.complaints()).filteredOn((entry) -> !entry.getMessage().contains("queue=mials"))
+			.singleElement()
+			.asString()
+			.contains("take-snapshot", "403");
 	}
 
 	@Test
@@ -193,9 +200,9 @@ class ConsoleIntegrationTests {
 		this.jobs.resume("gap");
 		browser.press("[aria-label='Details: gap']");
 		browser.press("[aria-label^='Runs: gap']");
-		confirm("Run: gap", "was triggered for " + first.toInstant());
+		confirm("Run: gap", "was triggered for " + clock(first.toInstant()));
 		browser.awaitText("#jobs .inset", "1 of 2 made up for");
-		confirm("Run: gap", "was triggered for " + second);
+		confirm("Run: gap", "was triggered for " + clock(second));
 		browser.awaitExactText("#jobs .gap tbody :is(.badge, button)", "Succeeded Succeeded");
 	}
 
@@ -246,13 +253,80 @@ class ConsoleIntegrationTests {
 	}
 
 	@Test
-	void oldRowsHaveNoOperationsWhileASearchLoads() {
-		submitDelayed("loading", "a");
+	void tapOnARowThatHasJustMovedAsksNothingUntilItIsRepeated() {
+		submitDelayed("tapped", "first", "second", "third");
+		openTasks("tapped");
+		browser.resize(390, 844);
+		Point button = browser.centerOf("[aria-label^='Delete: tapped']");
+		// No time passes between the move and the tap.
+		browser.evaluate("((now) => { performance.now = () => document.querySelector('#tasks .inset code')"
+				+ ".textContent === 'first' ? (window.stopped = now()) : stopped; })(performance.now.bind(performance))");
+		admin().delete("tapped", idOf("tapped", "first")).join();
+		browser.awaitExactText("#tasks .inset code", "second third");
+		browser.tap(button);
+		browser.awaitText("#outcome", "The rows have moved");
+		assertThat(browser.text("dialog[open]")).isEmpty();
+		browser.tap(button);
+		browser.awaitText("dialog[open]", "“second”");
+	}
+
+	@Test
+	void bannerGivesItsReasonWhileTheRowsStandStill() {
+		submitDelayed("aimed", "a");
+		openTasks("aimed");
+		browser.point("[aria-label^='Delete: aimed']");
+		browser.evaluate("((now) => { performance.now = () => now; })(performance.now())");
+		Point before = browser.find("[aria-label^='Delete: aimed']").getLocation();
+		replaceAnswers("state", "real().then((answer) => answer.json()).then((state) => "
+				+ "(state.consensus.problems.push('Six tasks are dead'), Response.json(state)))");
+		browser.awaitText("#verdict", "Six tasks are dead");
+		assertThat(browser.find("[aria-label^='Delete: aimed']").getLocation()).isEqualTo(before);
+		browser.point("#filter");
+		browser.awaitText("#problems", "Six tasks are dead");
+	}
+
+	@Test
+	void noEarlierAnswerStandsUnderANewSearch() {
+		submitDelayed("loading", "order-1");
 		openTasks("loading");
-		browser.find("[aria-label^='Delete: loading']");
+		browser.find("#tasks input").sendKeys("order-1");
+		browser.awaitExactText("#tasks .inset .badge", "Delayed");
 		replaceAnswers("tasks", "new Promise(() => {})");
-		browser.find("#tasks input").sendKeys("b");
-		browser.awaitExactText("#tasks .inset tbody button", "Details");
+		browser.type("7");
+		browser.awaitExactText("#tasks .inset :is(table, .empty)", "Searching");
+		browser.type("7".repeat(250));
+		browser.awaitText("#tasks .inset .empty", "at most 256 characters");
+	}
+
+	@Test
+	void searchOutlastsAReloadButNotTheClosingOfItsList() {
+		submitDelayed("closed", "first", "second");
+		openTasks("closed");
+		browser.find("#tasks input").sendKeys("second");
+		browser.awaitExactText("#tasks .inset code", "second");
+		browser.reload();
+		browser.awaitExactText("#tasks .inset code", "second");
+		browser.press("[aria-label='Tasks: closed']");
+		browser.press("[aria-label='Tasks: closed']");
+		browser.awaitExactText("#tasks .inset code", "first second");
+	}
+
+	@Test
+	void filterLeadsToTheSearchForATask() {
+		submitDelayed("a-hint", "thanks-16", "thanks-17");
+		open("thanks-17");
+		browser.press("[data-search=a-hint]");
+		browser.awaitExactText("#tasks .inset code", "thanks-17");
+		assertThat(browser.focused().getDomProperty("value")).isEqualTo("thanks-17");
+	}
+
+	@Test
+	void focusStaysNearARowThatHasGone() {
+		submitDelayed("near", "first", "second", "third");
+		openTasks("near");
+		confirm("Delete: near, task " + idOf("near", "second"), "was deleted");
+		browser.awaitExactText("#tasks .inset code", "first third");
+		browser.awaitExactText("tr:focus code", "third");
 	}
 
 	@Test
@@ -271,7 +345,7 @@ class ConsoleIntegrationTests {
 		browser.awaitExactText("#tasks .inset code", "late");
 		// Its button has gone with the tasks.
 		browser.awaitNoText("#tasks", "Delete all");
-		assertThat(browser.focused().getTagName()).isEqualTo("button");
+		assertThat(browser.focused().getText()).contains("late");
 
 		browser.press("[aria-label^='Delete: mails']");
 		browser.awaitText("dialog[open]", "“late”");
@@ -307,12 +381,14 @@ class ConsoleIntegrationTests {
 
 	@Test
 	void resultNamesItsTaskWhichLeavesAFrozenView() {
-		submitDelayed("frozen", "review-1644");
+		submitDelayed("frozen", "review-1644", "review-1645");
 		openTasks("frozen");
 		browser.find("[aria-label^='Delete: frozen']");
 		browser.press("#freeze");
 		confirm("Delete: frozen", "Task 'review-1644' (ID ");
-		browser.awaitText("#tasks .inset", "No task is delayed");
+		browser.awaitExactText("#tasks .inset code", "review-1645");
+		confirm("Pause: frozen", "was paused");
+		browser.find("[aria-label='Resume: frozen']:focus");
 	}
 
 	@Test
@@ -323,7 +399,7 @@ class ConsoleIntegrationTests {
 		browser.press("#confirm");
 		browser.find("[aria-label='Resume: focus']:focus");
 		browser.find("#filter").sendKeys(" of nothing");
-		browser.awaitText("#tasks", "Nothing matches the filter");
+		browser.awaitText("#tasks", "No queue has such a name");
 	}
 
 	@Test
@@ -345,6 +421,10 @@ class ConsoleIntegrationTests {
 
 	private TaskQueueAdmin admin() {
 		return this.atomix.taskQueueAdmin();
+	}
+
+	private static String clock(Instant time) {
+		return DateTimeFormatter.ofPattern("HH:mm:ss").format(time.atZone(ZoneId.systemDefault()));
 	}
 
 	private long idOf(String queue, String key) {
