@@ -77,8 +77,9 @@ public final class AtomixFencingAutoConfiguration {
 
 		@Bean
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-		static FencedTemplates atomixFencedTemplates(FencedManagers managers, CommitCheckRegistrar locks) {
-			return new FencedTemplates(() -> Fence.currentWith(locks.manualLocks()), managers::statementsOf);
+		static FencedTemplates atomixFencedTemplates(ObjectProvider<FencedManagers> managers,
+				ObjectProvider<CommitCheckRegistrar> locks) {
+			return new FencedTemplates(managers::getObject, locks::getObject);
 		}
 
 	}

@@ -20,7 +20,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -52,20 +51,24 @@ final class FencedTemplates implements BeanPostProcessor {
 	/** From a bean to its client, to that one's named template, and to the plain one. */
 	private static final int MAX_DEPTH = 3;
 
-	private final Supplier<List<Fence>> fences;
+	private final Supplier<FencedManagers> managers;
 
-	private final Function<DataSource, @Nullable StatementTransactions> transactions;
+	private final Supplier<CommitCheckRegistrar> locks;
 
-	FencedTemplates(Supplier<List<Fence>> fences, Function<DataSource, @Nullable StatementTransactions> transactions) {
-		this.fences = fences;
-		this.transactions = transactions;
+	FencedTemplates(Supplier<FencedManagers> managers, Supplier<CommitCheckRegistrar> locks) {
+		this.managers = managers;
+		this.locks = locks;
 	}
 
-	// One that lends a single connection would not recognize it behind a proxy, and close
-	// it.
-	private DataSource fence(DataSource dataSource) {
-		return (dataSource instanceof SmartDataSource || dataSource instanceof FencedStatements) ? dataSource
-				: new FencedStatements(dataSource, this.fences, this.transactions);
+	// It gets the beans now, since a template may first be used when they are destroyed.
+	private UnaryOperator<DataSource> fencing() {
+		FencedManagers tables = this.managers.get();
+		CommitCheckRegistrar manual = this.locks.get();
+		// A data source that lends a single connection would not recognize it behind a
+		// proxy, and close it.
+		return (dataSource) -> (dataSource instanceof SmartDataSource || dataSource instanceof FencedStatements)
+				? dataSource
+				: new FencedStatements(dataSource, () -> Fence.currentWith(manual.manualLocks()), tables::statementsOf);
 	}
 
 	// Before a test makes a spy of it. Unlike a template in a field, the bean is shared
@@ -73,7 +76,7 @@ final class FencedTemplates implements BeanPostProcessor {
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		return (bean.getClass() == JdbcTemplate.class && dataSourceOf(bean) != null)
-				? new FencedTemplate((JdbcTemplate) bean, this::fence) : bean;
+				? new FencedTemplate((JdbcTemplate) bean, fencing()) : bean;
 	}
 
 	@Override
@@ -89,7 +92,7 @@ final class FencedTemplates implements BeanPostProcessor {
 		if (object instanceof JdbcTemplate template) {
 			DataSource dataSource = (template instanceof FencedTemplate) ? null : dataSourceOf(template);
 			if (dataSource != null) {
-				template.setDataSource(fence(dataSource));
+				template.setDataSource(fencing().apply(dataSource));
 			}
 		}
 		else if (depth < MAX_DEPTH) {
