@@ -62,6 +62,11 @@ public interface AsyncDistributedTaskQueue<T> {
 	AsyncTaskSubmitter<T> inOrder(String orderingKey);
 
 	/**
+	 * See {@link DistributedTaskQueue#group}.
+	 */
+	AsyncTaskGroup<T> group(String name);
+
+	/**
 	 * See {@link DistributedTaskQueue#cancel(String)}.
 	 * @param key the key of the task
 	 * @return whether the call was in time

@@ -19,7 +19,7 @@ package io.github.atomixspring.messaging;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Submits tasks with one {@linkplain AsyncDistributedTaskQueue#inOrder ordering key}.
+ * The async API of a {@link TaskSubmitter}.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -40,8 +40,24 @@ public interface AsyncTaskSubmitter<T> {
 
 	/**
 	 * See {@link AsyncDistributedTaskQueue#submitIfAbsent}. It looks for the key of the
-	 * options, not for the ordering key.
+	 * options in the whole queue.
 	 */
 	CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options);
+
+	/**
+	 * See {@link TaskSubmitter#size()}.
+	 */
+	default CompletableFuture<Long> size() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement size()");
+	}
+
+	/**
+	 * See {@link TaskSubmitter#cancelAll()}.
+	 * @return a future that completes when the tasks are canceled, or when the call is
+	 * part of the caller's transaction
+	 */
+	default CompletableFuture<Void> cancelAll() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement cancelAll()");
+	}
 
 }

@@ -25,12 +25,14 @@ import io.github.atomixspring.primitive.Registration;
  * A queue of tasks, each of which is processed at least once by a consumer on any
  * instance.
  * <p>
- * The cluster hands each task to one consumer at a time, first in, first out, and keeps
- * it until that consumer has acknowledged it. If the consumer is closed or its session
- * ends before that, the task returns to its place and goes to another consumer. The first
- * one may then still be working on it; use {@link Task#fencingToken()} to reject its
- * writes to systems that Atomix does not fence. Tasks are pushed to consumers, without
- * polling. A consumer never has more tasks than its parallelism.
+ * The cluster hands each task to one consumer at a time, and keeps it until that consumer
+ * has acknowledged it. Tasks go first in, first out, except that {@linkplain #group
+ * groups} and {@linkplain #inOrder ordering keys} take turns. If the consumer is closed
+ * or its session ends before that, the task returns to its place and goes to another
+ * consumer. The first one may then still be working on it; use
+ * {@link Task#fencingToken()} to reject its writes to systems that Atomix does not fence.
+ * Tasks are pushed to consumers, without polling. A consumer never has more tasks than
+ * its parallelism.
  * <p>
  * Inject a queue with {@code @Primitive}, get it from
  * {@code atomix.taskQueue(name, type)}, or declare it under {@code atomix.task-queues}.
@@ -127,7 +129,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Returns a submitter whose tasks run one at a time and in the order of their
-	 * submission, across all instances. Tasks with other ordering keys run meanwhile.
+	 * submission, across all instances. Ordering keys take turns: the next task of a key
+	 * joins the end of the pending ones.
 	 * <ul>
 	 * <li>A task holds its ordering key through retries and crashes. <b>A dead task holds
 	 * it until it is retried or deleted</b>, which {@link TaskQueueStatus#blockedKeys()}
@@ -136,8 +139,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * the order of submission.</li>
 	 * <li>A task that replaces another one joins the end of the line. A running task that
 	 * is replaced or canceled holds the key until its attempt ends.</li>
-	 * <li>Tasks that wait for their key count as pending, and toward the capacity. The
-	 * line behind a dead task can therefore fill the queue for all keys.</li>
+	 * <li>Tasks that wait for their key count as pending, and toward the capacity. One
+	 * key cannot fill the queue, as {@link #group} describes.</li>
 	 * <li>A consumer that has lost its task may still be working on it. Use
 	 * {@link Task#fencingToken()} to reject its writes.</li>
 	 * </ul>
@@ -151,11 +154,29 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * row in the outbox, and throws an {@link IllegalStateException} where none can be
 	 * written, as in a reactive transaction. A call that takes effect at once first has
 	 * the queue's rows forwarded. If that is impossible, it throws a
-	 * {@code LimitExceededException} for a full queue, or else an
+	 * {@code LimitExceededException} if the rows before it lack room, or else an
 	 * {@code UnavailableException}.
 	 * @param orderingKey for example the id of a customer, of at most 256 characters
 	 */
 	TaskSubmitter<T> inOrder(String orderingKey);
+
+	/**
+	 * Returns a group of this queue's tasks, such as those of one tenant. Groups that
+	 * have pending tasks take turns across all instances, so a burst of one does not hold
+	 * up the others. The tasks without a group take turns as one more group. A group
+	 * needs no declaration, and takes no memory while it is empty and not paused.
+	 * <p>
+	 * The last tenth of the queue's capacity is closed to a group or an ordering key that
+	 * has more than a tenth. A call that takes effect at once then throws a
+	 * {@code LimitExceededException}. The tasks of transactions wait in the outbox, where
+	 * those of others pass them. They keep their order within each group and key.
+	 * <p>
+	 * A submit that takes effect at once waits for the outbox as
+	 * {@linkplain #submit(Object) one with a key} does. During an upgrade from a release
+	 * without groups, all calls of a group throw an {@link IllegalStateException}.
+	 * @param name for example the ID of a tenant, of at most 256 characters
+	 */
+	TaskGroup<T> group(String name);
 
 	/**
 	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a

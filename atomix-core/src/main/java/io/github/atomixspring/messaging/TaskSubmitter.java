@@ -17,7 +17,8 @@
 package io.github.atomixspring.messaging;
 
 /**
- * Submits tasks with one {@linkplain DistributedTaskQueue#inOrder ordering key}.
+ * Submits, counts and cancels the tasks of one {@linkplain DistributedTaskQueue#inOrder
+ * ordering key} or {@linkplain DistributedTaskQueue#group group}.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -38,8 +39,44 @@ public interface TaskSubmitter<T> {
 
 	/**
 	 * See {@link DistributedTaskQueue#submitIfAbsent}. It looks for the key of the
-	 * options, not for the ordering key.
+	 * options in the whole queue.
 	 */
 	boolean submitIfAbsent(T task, TaskOptions options);
+
+	/**
+	 * Counts the pending, delayed, running and dead tasks of this ordering key or group.
+	 * Rows that wait in the outbox are not counted. The read is linearizable.
+	 * @throws UnsupportedOperationException if your own submitter does not override this
+	 */
+	default long size() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement size()");
+	}
+
+	/**
+	 * Cancels all tasks of this ordering key or group that were submitted before. Those
+	 * that are pending, delayed, waiting for a retry or dead are removed, and so are
+	 * those that wait in the outbox. A running one is not interrupted, but is not
+	 * retried. <b>The tasks of an ordering key are canceled whatever their groups
+	 * are.</b>
+	 * <p>
+	 * It follows the calling thread's transaction as
+	 * {@link DistributedTaskQueue#cancelAfterCommit} does, with one row of the outbox
+	 * that does not wait for room in the queue. The tasks that the transaction has
+	 * submitted before do not run, and those that it submits afterward do. Without a
+	 * transaction, or through {@link DistributedTaskQueue#immediately()}, it cancels at
+	 * once, and leaves the tasks of open transactions alone.
+	 * <p>
+	 * Between the commit and the forwarding of its row, a {@code @TaskListener} begins no
+	 * canceled task that has a group or a key. Tasks that only have an ordering key can
+	 * still begin on other instances during that time, which is some milliseconds unless
+	 * the instance that has committed dies.
+	 * @throws IllegalStateException during an upgrade from a release without groups
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost: the tasks may have been canceled
+	 * @throws UnsupportedOperationException if your own submitter does not override this
+	 */
+	default void cancelAll() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement cancelAll()");
+	}
 
 }

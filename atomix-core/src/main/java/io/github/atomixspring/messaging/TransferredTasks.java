@@ -55,7 +55,7 @@ final class TransferredTasks {
 				ValueFormat.content(value), (format != null) ? format.name() : null, call.key(), call.orderingKey(),
 				TaskHeaders.decode(call.headers()), call.dueAt(), task.deliveries(), (failure != null)
 						? new TaskTransfer.Failure(failure.exception(), failure.stackTrace(), failure.time()) : null,
-				task.dead(), task.inLine());
+				task.dead(), task.inLine(), call.group());
 	}
 
 	/**
@@ -91,7 +91,7 @@ final class TransferredTasks {
 		Call call = new Call((task.key() != null) ? TaskOptions.checkKey(task.key()) : null,
 				format.markTask(task.content()), Math.max(task.dueAt(), now) - now, task.dueAt(),
 				(task.orderingKey() != null) ? TaskOptions.checkKey("orderingKey", task.orderingKey()) : null, headers,
-				false);
+				false, (task.group() != null) ? TaskOptions.checkKey("group", task.group()) : null);
 		return new WholeTask(call, task.attempts(), failureOf(task), task.dead(), task.inLine());
 	}
 

@@ -111,7 +111,7 @@ final class TaskControlNodes {
 		TaskTransfer transfer = (TaskTransfer) this.admin;
 		byte[] content = "first".getBytes(StandardCharsets.UTF_8);
 		transfer.add(this.queue.name(),
-				List.of(new TaskTransfer.Item(content, null, null, null, Map.of(), 0, 0, null, false, false)));
+				List.of(new TaskTransfer.Item(content, null, null, null, Map.of(), 0, 0, null, false, false, null)));
 		assertThat(transfer.export(this.queue.name()).map(TaskTransfer.Item::content)).containsExactly(content);
 	}
 

@@ -95,7 +95,7 @@ class OutboxTransactionTests {
 
 	@Test
 	void callsForOneKeyNeedRoomForOneTask() {
-		OutboxCall ifAbsent = new OutboxCall("q", "a", new byte[] { 'x' }, 0, 0, null, null, true);
+		OutboxCall ifAbsent = new OutboxCall("q", "a", new byte[] { 'x' }, 0, 0, null, null, true, null);
 		commit(submission("b"), submission("a"), submission("a"), ifAbsent);
 		assertThatExceptionOfType(AtomixException.class)
 			.isThrownBy(() -> commit(OutboxCall.cancellation("q", "a"), submission("c"), ifAbsent));

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.bridge;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
@@ -55,9 +54,10 @@ public interface CallerTransaction {
 	 * Decides whether a key is free for a {@code submitIfAbsent} that
 	 * {@linkplain #writesRow writes a row}. If it is, other such calls wait until the
 	 * caller's transaction has ended.
-	 * @param stored asks whether the cluster has a task with the key
+	 * @param stored asks the cluster for {@linkplain OutboxCall#ofTask its task} with the
+	 * key
 	 */
-	boolean claimKey(String queue, String key, BooleanSupplier stored);
+	boolean claimKey(String queue, String key, Supplier<Optional<OutboxCall>> stored);
 
 	/**
 	 * Keeps transactions from {@linkplain #claimKey claiming} a key, while a
@@ -103,19 +103,19 @@ public interface CallerTransaction {
 
 	/**
 	 * Waits for the rows that committed transactions have left in the outbox.
-	 * @param key the key of the call or task that waits
-	 * @return whether the node has an outbox. With any policy, it fails if the cluster is
+	 * @param call the call or {@linkplain OutboxCall#ofTask task} that waits
+	 * @return whether an outbox was asked. With any policy, it fails if the cluster is
 	 * unavailable
 	 */
-	CompletableFuture<Boolean> afterEarlierRows(String destination, @Nullable String key, WaitPolicy policy);
+	CompletableFuture<Boolean> afterEarlierRows(OutboxCall call, WaitPolicy policy);
 
 	/**
-	 * Waits for a committed call with the same key that is being sent from memory, whose
-	 * repetition would undo a later call.
+	 * Waits for the committed calls that are being sent from memory, and whose repetition
+	 * would undo a later call.
 	 * @return completes when that call can be made, and fails while the cluster refuses
 	 * the earlier one
 	 */
-	CompletableFuture<Void> afterCallFromMemory(String destination, String key);
+	CompletableFuture<Void> afterCallsFromMemory(OutboxCall call);
 
 	/**
 	 * Which rows to wait for, and what happens if they cannot be forwarded.
@@ -129,7 +129,8 @@ public interface CallerTransaction {
 
 		/**
 		 * Waits briefly for all rows, and overtakes them if their destination is full or
-		 * the database fails.
+		 * the database fails. A cancellation of all tasks then leaves a row of its own,
+		 * which cancels what they would add.
 		 */
 		ALL_OR_OVERTAKE,
 
@@ -140,8 +141,8 @@ public interface CallerTransaction {
 		ALL_OR_OVERTAKE_OTHER_KEYS,
 
 		/**
-		 * Waits only for the rows that cancel or replace the task with the key, and
-		 * overtakes them if the database stays unreachable.
+		 * Waits only for the rows that cancel or replace the task, and overtakes them if
+		 * the database stays unreachable.
 		 */
 		WITHDRAWALS_OR_OVERTAKE
 

@@ -16,12 +16,17 @@
 
 package io.github.atomixspring.internal.bridge;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 import io.github.atomixspring.internal.bridge.CallerTransaction.WaitPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call that can wait for the commit of a database transaction. It adds a task or a
- * stored schedule, or cancels one. Either replaces whatever has the same key.
+ * stored schedule, or cancels one. Either replaces whatever has the same key. A
+ * cancellation without a key has either a group or an ordering key, and cancels all tasks
+ * of that.
  *
  * @param destination the name of the task queue, or that of the stored schedules
  * @param content what is added, or null for a cancellation
@@ -31,14 +36,51 @@ import org.jspecify.annotations.Nullable;
  * @param ifAbsent whether it does nothing if its key is taken, instead of replacing
  */
 public record OutboxCall(String destination, @Nullable String key, byte @Nullable [] content, long delay, long dueAt,
-		@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent) {
+		@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent, @Nullable String group) {
 
 	public OutboxCall(String destination, @Nullable String key, byte @Nullable [] content, long delay, long dueAt) {
-		this(destination, key, content, delay, dueAt, null, null, false);
+		this(destination, key, content, delay, dueAt, null, null, false, null);
 	}
 
 	public static OutboxCall cancellation(String destination, String key) {
 		return new OutboxCall(destination, key, null, 0, 0);
+	}
+
+	public static OutboxCall cancellationOfGroup(String queue, String group) {
+		return new OutboxCall(queue, null, null, 0, 0, null, null, false, group);
+	}
+
+	public static OutboxCall cancellationOfOrderingKey(String queue, String orderingKey) {
+		return new OutboxCall(queue, null, null, 0, 0, orderingKey, null, false, null);
+	}
+
+	/**
+	 * Returns a call that stands for a task of the cluster, to ask what cancels it.
+	 */
+	public static OutboxCall ofTask(String queue, @Nullable String key, @Nullable String orderingKey,
+			@Nullable String group) {
+		return new OutboxCall(queue, key, new byte[0], 0, 0, orderingKey, null, false, group);
+	}
+
+	/**
+	 * Returns the cancellations of this call's key, ordering key and group. Equal
+	 * cancellations cancel the same.
+	 */
+	public List<OutboxCall> cancellations() {
+		return Stream
+			.concat(Stream.ofNullable(this.key).map((name) -> cancellation(this.destination, name)),
+					cancellationsOfAll().stream())
+			.toList();
+	}
+
+	/**
+	 * Returns the cancellations of this call's ordering key and group.
+	 */
+	public List<OutboxCall> cancellationsOfAll() {
+		return Stream.concat(
+				Stream.ofNullable(this.orderingKey).map((name) -> cancellationOfOrderingKey(this.destination, name)),
+				Stream.ofNullable(this.group).map((name) -> cancellationOfGroup(this.destination, name)))
+			.toList();
 	}
 
 	/**
@@ -46,7 +88,14 @@ public record OutboxCall(String destination, @Nullable String key, byte @Nullabl
 	 * rather than overtake them.
 	 */
 	public boolean needsOrder() {
-		return this.orderingKey != null || this.ifAbsent;
+		return !cancels() && (this.orderingKey != null || this.ifAbsent);
+	}
+
+	/**
+	 * Returns whether earlier releases do not know such a call.
+	 */
+	public boolean needsGroups() {
+		return this.group != null || cancelsAll();
 	}
 
 	/**
@@ -59,12 +108,24 @@ public record OutboxCall(String destination, @Nullable String key, byte @Nullabl
 		return cancels() ? WaitPolicy.ALL_OR_OVERTAKE : WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS;
 	}
 
+	/**
+	 * Returns whether it cancels all tasks of a group or an ordering key.
+	 */
+	public boolean cancelsAll() {
+		return cancels() && this.key == null;
+	}
+
 	public boolean cancels() {
 		return this.content == null;
 	}
 
 	@Override
 	public String toString() {
+		if (cancelsAll()) {
+			return "cancellation of the "
+					+ ((this.group != null) ? "group '" + this.group : "ordering key '" + this.orderingKey) + "' in '"
+					+ this.destination + "'";
+		}
 		return (cancels() ? "cancellation" : "submission")
 				+ ((this.key != null) ? " of the key '" + this.key + "'" : "") + " in '" + this.destination + "'";
 	}

@@ -72,7 +72,7 @@ public interface TaskTransfer {
 	 */
 	record Item(byte[] content, @Nullable String format, @Nullable String key, @Nullable String orderingKey,
 			Map<String, String> headers, long dueAt, int attempts, @Nullable Failure failure, boolean dead,
-			boolean inLine) {
+			boolean inLine, @Nullable String group) {
 
 	}
 

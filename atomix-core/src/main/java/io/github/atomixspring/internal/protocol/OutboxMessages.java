@@ -81,7 +81,7 @@ public final class OutboxMessages {
 
 		public static Call of(OutboxCall call) {
 			return new Call(call.key(), call.content(), Math.max(0, call.delay()), call.dueAt(), call.orderingKey(),
-					call.headers(), call.ifAbsent());
+					call.headers(), call.ifAbsent(), call.group());
 		}
 
 		/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.health;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
@@ -26,8 +27,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Shows how long committed calls have waited in the outbox. It is always UP, because
- * taking an instance out of service forwards no row.
+ * Shows how long committed calls have waited in the outbox, and what fills their queues.
+ * It is always UP, because taking an instance out of service forwards no row.
  */
 record OutboxHealthIndicator(OutboxLifecycle outbox) implements HealthIndicator {
 
@@ -38,7 +39,9 @@ record OutboxHealthIndicator(OutboxLifecycle outbox) implements HealthIndicator 
 	@Override
 	public Health health() {
 		Duration oldest = Objects.requireNonNullElse(this.outbox.oldest(), Duration.ZERO);
-		return Health.up().withDetail("oldest", oldest.truncatedTo(ChronoUnit.MILLIS).toString()).build();
+		Health.Builder health = Health.up().withDetail("oldest", oldest.truncatedTo(ChronoUnit.MILLIS).toString());
+		List<String> refusals = this.outbox.refusals();
+		return (refusals.isEmpty() ? health : health.withDetail("refusals", refusals)).build();
 	}
 
 }

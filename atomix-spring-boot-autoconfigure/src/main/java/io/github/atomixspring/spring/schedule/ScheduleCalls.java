@@ -142,8 +142,7 @@ final class ScheduleCalls {
 	}
 
 	private synchronized CompletableFuture<?> earlierCalls(OutboxCall call) {
-		return this.last
-			.thenCompose((ended) -> transaction().afterEarlierRows(DESTINATION, call.key(), call.waitPolicy()));
+		return this.last.thenCompose((ended) -> transaction().afterEarlierRows(call, call.waitPolicy()));
 	}
 
 	/**
@@ -156,7 +155,7 @@ final class ScheduleCalls {
 		boolean dropped = transaction().drop(DESTINATION, job);
 		try {
 			earlierCalls(call).join();
-			transaction().afterCallFromMemory(DESTINATION, job).join();
+			transaction().afterCallsFromMemory(call).join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

@@ -40,6 +40,7 @@ record TaskLine(String queue, TaskTransfer.Item task) {
 	JsonLine write() {
 		JsonLine line = new JsonLine().put("type", TYPE)
 			.put("queue", this.queue)
+			.put("group", this.task.group())
 			.put("key", this.task.key())
 			.put("orderingKey", this.task.orderingKey());
 		writeContent(line);
@@ -104,7 +105,7 @@ record TaskLine(String queue, TaskTransfer.Item task) {
 				new TaskTransfer.Item(content.orElseThrow(() -> JsonLine.missing("content")), format,
 						line.text("key").orElse(null), line.text("orderingKey").orElse(null), headers,
 						millis(line, "dueAt"), line.number("attempts").orElse(0), failure, line.flag("dead"),
-						line.flag("inLine")));
+						line.flag("inLine"), line.text("group").orElse(null)));
 	}
 
 	private static long millis(JsonLine line, String name) {

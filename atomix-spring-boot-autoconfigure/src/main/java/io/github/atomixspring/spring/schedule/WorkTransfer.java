@@ -70,7 +70,7 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * not know, which includes most long strings, are a string in {@code UTF8} or
  * {@code BASE64}. If an earlier build has submitted such bytes, and they are a JSON
  * object or array, they are written as that.</li>
- * <li>{@code key} and {@code orderingKey}.</li>
+ * <li>{@code group}, {@code key} and {@code orderingKey}.</li>
  * <li>{@code dueAt}: when the task is or was due.</li>
  * <li>{@code attempts}: how many attempts have begun, including a running one.</li>
  * <li>{@code dead}: whether it is in the dead-letter queue, which needs a
@@ -82,7 +82,8 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * </ul>
  * <p>
  * The file does not have the history and the waiting retry of a schedule, the IDs of
- * tasks, the capacity and the pause of a queue, or rows that are still in the outbox.
+ * tasks, the capacity of a queue, the pauses of queues and groups, or rows that are still
+ * in the outbox.
  *
  * @since 0.1.0
  */

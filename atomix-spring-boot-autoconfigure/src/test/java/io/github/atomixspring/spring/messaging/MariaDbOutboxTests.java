@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.messaging;
 
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -39,6 +40,16 @@ class MariaDbOutboxTests extends OutboxTests {
 		try (this.server) {
 			super.stop();
 		}
+	}
+
+	@Nested
+	class Groups extends OutboxGroupTests {
+
+		@Override
+		String url() {
+			return MariaDbOutboxTests.this.url;
+		}
+
 	}
 
 }

@@ -25,6 +25,7 @@ import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,16 @@ class PostgresOutboxTests extends OutboxTests {
 			context.getBean(OutboxLifecycle.class).start();
 			assertThat(forwarded()).containsExactly("committed");
 		});
+	}
+
+	@Nested
+	class Groups extends OutboxGroupTests {
+
+		@Override
+		String url() {
+			return PostgresOutboxTests.this.url;
+		}
+
 	}
 
 }

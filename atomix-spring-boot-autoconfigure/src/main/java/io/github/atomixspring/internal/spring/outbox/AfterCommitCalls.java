@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.bridge.CallerTransaction;
 import io.github.atomixspring.internal.bridge.CallerTransaction.WaitPolicy;
 import io.github.atomixspring.internal.bridge.OutboxCall;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
@@ -132,8 +134,8 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 */
 	public @Nullable CompletableFuture<?> defer(Session session, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> attempt) {
-		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
-				(call.content() != null) ? call.content().length : 0, attempt);
+		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(),
+				call.cancelsAll() ? call : call.key(), (call.content() != null) ? call.content().length : 0, attempt);
 		if (!(requested || this.always.getAsBoolean())) {
 			return null;
 		}
@@ -225,13 +227,13 @@ public final class AfterCommitCalls implements CallerTransaction {
 	}
 
 	@Override
-	public boolean claimKey(String queue, String key, BooleanSupplier stored) {
+	public boolean claimKey(String queue, String key, Supplier<Optional<OutboxCall>> stored) {
 		if (isTakenByThread(queue, key)) {
 			return false;
 		}
 		// A row reaches the cluster before it is deleted, so this order misses none.
 		BooleanSupplier taken = () -> Objects.requireNonNullElseGet(isAddedByWaitingCall(queue, key),
-				stored::getAsBoolean);
+				() -> stored.get().filter((task) -> staysStored(task, stored)).isPresent());
 		PendingCalls.Key claimed = new PendingCalls.Key(this, queue, key);
 		KeyClaims claims = claimsFor(claimed);
 		if (claims == null || !isInThreadTransaction()) {
@@ -242,6 +244,26 @@ public final class AfterCommitCalls implements CallerTransaction {
 			ThreadTransaction.current().keep(claimed, lock);
 		}
 		return lock != null;
+	}
+
+	/**
+	 * Returns whether no call that is on its way cancels the group or the ordering key of
+	 * a task.
+	 */
+	private boolean staysStored(OutboxCall task, Supplier<Optional<OutboxCall>> stored) {
+		if (task.cancellationsOfAll().isEmpty()) {
+			return true;
+		}
+		if (isCanceledByThread(task)) {
+			return false;
+		}
+		// Such a row may have been forwarded since the cluster was asked.
+		Outbox outbox = (this.outboxes != null) ? this.outboxes.obtain() : null;
+		return outbox == null || (!outbox.cancelsWithOthers(task) && stored.get().isPresent());
+	}
+
+	private boolean isCanceledByThread(OutboxCall task) {
+		return isInThreadTransaction() && ThreadTransaction.current().calls().cancelsAllOf(this, task);
 	}
 
 	@Override
@@ -276,7 +298,9 @@ public final class AfterCommitCalls implements CallerTransaction {
 		Boolean own = isInThreadTransaction()
 				? ThreadTransaction.current().calls().adds(new PendingCalls.Key(this, destination, key)) : null;
 		Outbox outbox = (own == null && this.outboxes != null) ? this.outboxes.obtain() : null;
-		return (outbox != null) ? outbox.isAddedByRow(destination, key) : own;
+		return (outbox != null) ? outbox.lastRow(destination, key)
+			.map((row) -> row.call() != null && !row.call().cancels() && !isCanceledByThread(row.call()))
+			.orElse(null) : own;
 	}
 
 	private PendingCalls.@Nullable Delivery write(OutboxCall call, boolean requested,
@@ -340,19 +364,19 @@ public final class AfterCommitCalls implements CallerTransaction {
 	}
 
 	@Override
-	public CompletableFuture<Boolean> afterEarlierRows(String destination, @Nullable String key, WaitPolicy policy) {
+	public CompletableFuture<Boolean> afterEarlierRows(OutboxCall call, WaitPolicy policy) {
 		if (this.outboxes == null) {
 			return CompletableFuture.completedFuture(false);
 		}
 		// A bean may submit before the context starts, when other instances have rows.
 		Outbox outbox = (policy == WaitPolicy.ALL_OR_FAIL) ? this.outboxes.obtain() : this.outboxes.current();
-		return (outbox != null) ? outbox.afterEarlierRows(destination, key, policy)
-				: CompletableFuture.completedFuture(false);
+		return (outbox != null) ? outbox.afterEarlierRows(call, policy) : CompletableFuture.completedFuture(false);
 	}
 
 	@Override
-	public CompletableFuture<Void> afterCallFromMemory(String destination, String key) {
-		return this.repeated.lastAttempt(destination, key);
+	public CompletableFuture<Void> afterCallsFromMemory(OutboxCall call) {
+		return Futures.allOf(Stream.concat(Stream.ofNullable(call.key()), call.cancellationsOfAll().stream())
+			.map((key) -> this.repeated.lastAttempt(call.destination(), key)));
 	}
 
 }

@@ -16,14 +16,20 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.CallerTransaction.WaitPolicy;
+import io.github.atomixspring.internal.bridge.OutboxCall;
+import io.github.atomixspring.internal.bridge.ShareExceededException;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -53,6 +59,9 @@ final class EarlierRows {
 
 	private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
 
+	/** The cancellations of all tasks that may still write a row. */
+	private final Map<OutboxCall, CompletableFuture<Void>> canceling = new ConcurrentHashMap<>();
+
 	private final Session session;
 
 	private final Scheduler clock;
@@ -69,13 +78,33 @@ final class EarlierRows {
 		this.forwarders = forwarders;
 	}
 
-	CompletableFuture<Void> await(String destination, @Nullable String key, WaitPolicy policy) {
+	CompletableFuture<Void> await(OutboxCall call, WaitPolicy policy) {
+		if (policy == WaitPolicy.WITHDRAWALS_OR_OVERTAKE) {
+			return begin(call, policy);
+		}
+		// An asynchronous caller need not wait for its cancellation, whose row would then
+		// come after this call.
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		List<CompletableFuture<Void>> earlier = call.cancellationsOfAll()
+			.stream()
+			.map((each) -> call.cancels() ? this.canceling.put(each, ended) : this.canceling.get(each))
+			.filter(Objects::nonNull)
+			.toList();
+		return Futures.allOf(earlier.stream())
+			.thenCompose((done) -> begin(call, policy))
+			.whenComplete((done, failure) -> {
+				this.canceling.remove(call, ended);
+				ended.complete(null);
+			});
+	}
+
+	private CompletableFuture<Void> begin(OutboxCall call, WaitPolicy policy) {
 		long timeout = switch (policy) {
 			case ALL_OR_FAIL -> operationTimeout();
 			case ALL_OR_OVERTAKE, ALL_OR_OVERTAKE_OTHER_KEYS -> CALL_TIMEOUT;
 			case WITHDRAWALS_OR_OVERTAKE -> TASK_TIMEOUT;
 		};
-		return attempt(new Wait(destination, key, policy, this.clock.nanoTime() + timeout, false));
+		return attempt(new Wait(call, policy, this.clock.nanoTime() + timeout, false));
 	}
 
 	private long operationTimeout() {
@@ -112,6 +141,10 @@ final class EarlierRows {
 		if (Failures.isStallOfDatabase(failure)) {
 			return CompletableFuture.completedFuture(null);
 		}
+		if (failure instanceof ShareExceededException refusal && wait.call().group() != null
+				&& Share.of(refusal).isNeededBy(wait.call())) {
+			return insist(wait);
+		}
 		return overtake(wait, () -> Failures.isLackOfRoom(failure) ? CompletableFuture.failedFuture(failure)
 				: wait.fail(Failures.reason(failure), failure));
 	}
@@ -126,39 +159,56 @@ final class EarlierRows {
 		return (wait.policy() == WaitPolicy.ALL_OR_FAIL) ? refusal.get() : overtake(wait, refusal);
 	}
 
+	// The rows of a group may be about to go, since it has just been canceled.
+	private CompletableFuture<Void> insist(Wait wait) {
+		return begin(wait.call(), WaitPolicy.ALL_OR_FAIL);
+	}
+
 	// A database that cannot tell does not stop calls that only need the cluster.
 	private CompletableFuture<Void> overtake(Wait wait, Supplier<CompletableFuture<Void>> refusal) {
+		if (wait.call().cancelsAll()) {
+			return this.forwarders.apply(wait.destination())
+				.thenCompose((forwarder) -> forwarder.map((open) -> open.write(wait.call()))
+					.orElse(CompletableFuture.completedFuture(null)))
+				.exceptionallyCompose(
+						(failure) -> wait.fail(Failures.reason(AtomixException.unwrap(failure)), failure));
+		}
 		if (wait.policy() != WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Boolean> kept = this.forwarders.apply(wait.destination())
-			.thenCompose((forwarder) -> forwarder
-				.map((open) -> open.keepsRowOf(wait.destination(), Objects.requireNonNull(wait.key())))
+			.thenCompose((forwarder) -> forwarder.map((open) -> open.keepsRowOf(wait.call()))
 				.orElse(CompletableFuture.completedFuture(false)))
 			.exceptionally((failure) -> {
 				logger.debug("The rows of a key cannot be looked up, and may be overtaken", failure);
 				return false;
 			});
 		return this.clock.completeOnTimeout(kept, false, CALL_TIMEOUT)
-			.thenCompose((found) -> found ? refusal.get() : CompletableFuture.completedFuture(null));
+			.thenCompose((found) -> !found ? CompletableFuture.completedFuture(null)
+					: (wait.call().group() != null) ? insist(wait) : refusal.get());
 	}
 
-	private record Wait(String destination, @Nullable String key, WaitPolicy policy, long deadline, boolean extended) {
+	private record Wait(OutboxCall call, WaitPolicy policy, long deadline, boolean extended) {
+
+		String destination() {
+			return this.call.destination();
+		}
 
 		boolean isBrief() {
 			return this.policy == WaitPolicy.ALL_OR_OVERTAKE || this.policy == WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS;
 		}
 
 		Wait extendBy(long nanos) {
-			return new Wait(this.destination, this.key, this.policy, this.deadline + nanos, true);
+			return new Wait(this.call, this.policy, this.deadline + nanos, true);
 		}
 
 		CompletableFuture<Void> ask(Forwarder forwarder) {
 			return switch (this.policy) {
-				case ALL_OR_FAIL -> forwarder.forwardAll(this.destination);
-				case ALL_OR_OVERTAKE -> forwarder.forwardUnlessBlocked(this.destination, this.key);
-				case ALL_OR_OVERTAKE_OTHER_KEYS -> forwarder.forwardUnlessBlocked(this.destination, null);
-				case WITHDRAWALS_OR_OVERTAKE -> forwarder.withdraw(this.destination, Objects.requireNonNull(this.key));
+				case ALL_OR_FAIL -> forwarder.forwardAll(this.call);
+				case ALL_OR_OVERTAKE -> forwarder.forwardUnlessBlocked(this.call,
+						this.call.cancelsAll() ? List.of() : this.call.cancellations());
+				case ALL_OR_OVERTAKE_OTHER_KEYS -> forwarder.forwardUnlessBlocked(this.call, List.of());
+				case WITHDRAWALS_OR_OVERTAKE -> forwarder.withdraw(this.call.cancellations());
 			};
 		}
 
@@ -174,7 +224,7 @@ final class EarlierRows {
 		CompletableFuture<Void> fail(String reason, @Nullable Throwable cause) {
 			return CompletableFuture
 				.failedFuture(new UnavailableException("The call was not made, because earlier calls for '"
-						+ this.destination + "' may still be in the outbox: " + reason, cause));
+						+ destination() + "' may still be in the outbox: " + reason, cause));
 		}
 
 	}

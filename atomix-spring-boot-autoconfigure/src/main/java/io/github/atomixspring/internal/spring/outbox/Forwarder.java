@@ -21,11 +21,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Futures;
@@ -40,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this instance forwards rows. The destinations take turns on one thread,
- * and each has its own pauses, so that a full queue holds up no other.
+ * and each has its own pauses, so that a full queue holds up no other. Each of a queue's
+ * {@link Lanes} is like one more destination.
  */
 final class Forwarder {
 
@@ -69,23 +74,15 @@ final class Forwarder {
 
 	private static final long SEARCH_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-	/**
-	 * How many rows a batch grows by at most. After a queue was full, its batches thus
-	 * stay near what its listeners take in a turn. Larger ones would be refused again.
-	 */
-	private static final int BATCH_GROWTH = 8;
+	private static final int MAX_REFUSALS = 20;
 
-	private final Map<String, Backlog> backlogs = new HashMap<>();
+	private final Map<Place, Backlog> backlogs = new HashMap<>();
 
 	private final Atomix atomix;
 
-	private final RowMover mover;
+	private final Batches.Parts parts;
 
 	private final Withdrawals withdrawals;
-
-	private final OutboxTable table;
-
-	private final InheritedRows inherited;
 
 	private final Scheduler clock;
 
@@ -93,12 +90,10 @@ final class Forwarder {
 
 	private boolean stopped;
 
-	Forwarder(Atomix atomix, RowMover mover, OutboxTable table, InheritedRows inherited, EventLoop loop) {
+	Forwarder(Atomix atomix, Batches.Parts parts, EventLoop loop) {
 		this.atomix = atomix;
-		this.mover = mover;
-		this.withdrawals = new Withdrawals(mover, table, loop);
-		this.table = table;
-		this.inherited = inherited;
+		this.parts = parts;
+		this.withdrawals = new Withdrawals(parts.mover(), parts.table(), loop);
 		this.clock = Schedulers.of(atomix);
 		this.loop = loop;
 	}
@@ -108,7 +103,10 @@ final class Forwarder {
 	 * @param age the milliseconds that a row is known to have waited
 	 */
 	synchronized void forward(String destination, long age) {
-		Backlog backlog = backlog(destination);
+		forward(backlog(Place.of(destination)), age);
+	}
+
+	private void forward(Backlog backlog, long age) {
 		backlog.added = true;
 		long written = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(age);
 		if (backlog.since == null || written - backlog.since < 0) {
@@ -118,30 +116,59 @@ final class Forwarder {
 
 	/**
 	 * Forwards a row that this instance has just committed.
-	 * @param canceledKey the key, if the row is a cancellation
-	 * @return as for {@link #forwardUnlessBlocked}
+	 * @param cancellations what the row does, if it is a cancellation
+	 * @return completes when it has taken effect or is in a lane. It fails as
+	 * {@link #forwardUnlessBlocked} does
 	 */
-	synchronized CompletableFuture<Void> committed(String destination, @Nullable String canceledKey) {
+	synchronized CompletableFuture<Void> committed(String destination, List<OutboxCall> cancellations) {
 		forward(destination, 0);
-		return (canceledKey != null) ? forwardUnlessBlocked(destination, canceledKey)
-				: requestUnlessBlocked(destination);
+		Place place = Place.of(destination);
+		if (cancellations.isEmpty()) {
+			return requestUnlessBlocked(place);
+		}
+		hurry(place);
+		return orWithdraw(requestUnlessBlocked(place), cancellations);
 	}
 
 	/**
 	 * Waits for the next attempt, and fails unless that has forwarded all rows that are
-	 * committed by now.
+	 * committed by now, except for those in lanes that a call may pass.
 	 */
-	synchronized CompletableFuture<Void> forwardAll(String destination) {
-		hurry(destination);
-		return request(destination);
+	CompletableFuture<Void> forwardAll(OutboxCall call) {
+		return forwardBefore(call, Place.of(call.destination()), this::request);
 	}
 
-	private CompletableFuture<Void> request(String destination) {
-		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping()) : backlog(destination).request();
+	private synchronized CompletableFuture<Void> forwardBefore(OutboxCall call, Place place,
+			Function<Place, CompletableFuture<Void>> request) {
+		hurry(place);
+		return request.apply(place).thenCompose((done) -> {
+			if (lanesOf(call.destination()).isEmpty()) {
+				return CompletableFuture.completedFuture(null);
+			}
+			return onLoop(() -> this.parts.passing().laneBefore(call)).thenCompose(
+					(lane) -> lane.map((name) -> forwardBefore(call, new Place(call.destination(), name), request))
+						.orElse(CompletableFuture.completedFuture(null)));
+		});
 	}
 
-	private void hurry(String destination) {
-		Backlog backlog = this.backlogs.get(destination);
+	private synchronized List<Backlog> lanesOf(String destination) {
+		return this.backlogs.values()
+			.stream()
+			.filter((backlog) -> backlog.place.lane() != null && backlog.name.equals(destination))
+			.toList();
+	}
+
+	private synchronized <T> CompletableFuture<T> onLoop(Supplier<T> statement) {
+		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping())
+				: CompletableFuture.supplyAsync(statement, (work) -> this.loop.execute(BackgroundWork.of(work)));
+	}
+
+	private CompletableFuture<Void> request(Place place) {
+		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping()) : backlog(place).request();
+	}
+
+	private void hurry(Place place) {
+		Backlog backlog = this.backlogs.get(place);
 		if (backlog != null) {
 			backlog.awaited = true;
 			endGathering(backlog);
@@ -162,44 +189,55 @@ final class Forwarder {
 	/**
 	 * Like {@link #forwardAll}, but does not wait for a full destination, or for a
 	 * database that has just failed.
-	 * @param key if the destination is full, the withdrawals of this key go ahead
+	 * @param cancellations if the destination is full, these withdrawals go ahead
 	 */
-	synchronized CompletableFuture<Void> forwardUnlessBlocked(String destination, @Nullable String key) {
-		hurry(destination);
-		CompletableFuture<Void> all = requestUnlessBlocked(destination);
+	CompletableFuture<Void> forwardUnlessBlocked(OutboxCall call, List<OutboxCall> cancellations) {
+		return orWithdraw(forwardBefore(call, Place.of(call.destination()), this::requestUnlessBlocked), cancellations);
+	}
+
+	private CompletableFuture<Void> orWithdraw(CompletableFuture<Void> all, List<OutboxCall> cancellations) {
 		return all.exceptionallyCompose(
-				(failure) -> (key != null && Failures.isLackOfRoom(failure)) ? withdraw(destination, key) : all);
+				(failure) -> (!cancellations.isEmpty() && Failures.isLackOfRoom(AtomixException.unwrap(failure)))
+						? withdraw(cancellations) : all);
 	}
 
-	private CompletableFuture<Void> requestUnlessBlocked(String destination) {
-		RuntimeException last = this.stopped ? null : backlog(destination).failure;
+	private CompletableFuture<Void> requestUnlessBlocked(Place place) {
+		RuntimeException last = this.stopped ? null : backlog(place).failure;
 		return (last != null && !Failures.isOutageOfCluster(last)) ? CompletableFuture.failedFuture(last)
-				: request(destination);
+				: request(place);
 	}
 
 	/**
-	 * Applies the committed withdrawals of a key, ahead of all other rows.
+	 * Applies the committed withdrawals of some keys, ordering keys or groups, ahead of
+	 * all other rows.
 	 */
-	synchronized CompletableFuture<Void> withdraw(String destination, String key) {
+	synchronized CompletableFuture<Void> withdraw(List<OutboxCall> cancellations) {
 		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping())
-				: this.withdrawals.apply(destination, key);
+				: Futures.allOf(cancellations.stream().map(this.withdrawals::apply));
 	}
 
 	/**
-	 * Applies the withdrawals of a key if it can, and tells whether a row is left that
-	 * cancels or replaces it.
+	 * Applies the withdrawals that concern a call if it can, and tells whether a row is
+	 * left that would cancel or replace what the call adds.
 	 */
-	synchronized CompletableFuture<Boolean> keepsRowOf(String destination, String key) {
-		if (this.stopped) {
-			return CompletableFuture.failedFuture(Failures.stopping());
-		}
-		return withdraw(destination, key).handleAsync((applied, failure) -> this.table.hasWithdrawal(destination, key),
-				(lookup) -> this.loop.execute(BackgroundWork.of(lookup)));
+	CompletableFuture<Boolean> keepsRowOf(OutboxCall call) {
+		return withdraw(call.cancellations()).exceptionally((failure) -> null)
+			.thenCompose((applied) -> onLoop(() -> this.parts.table().hasWithdrawal(call.cancellations())));
 	}
 
-	private Backlog backlog(String destination) {
-		return this.backlogs.computeIfAbsent(destination, (name) -> {
-			Backlog backlog = new Backlog(name);
+	/**
+	 * Writes the row of a cancellation that has to overtake other rows.
+	 */
+	CompletableFuture<Void> write(OutboxCall cancellation) {
+		return onLoop(() -> {
+			this.parts.table().insert(cancellation);
+			return cancellation.destination();
+		}).thenAccept((destination) -> forward(destination, 0));
+	}
+
+	private Backlog backlog(Place place) {
+		return this.backlogs.computeIfAbsent(place, (absent) -> {
+			Backlog backlog = new Backlog(place);
 			planTurn(backlog, 0);
 			return backlog;
 		});
@@ -224,24 +262,12 @@ final class Forwarder {
 
 	private Outcome forwardBatch(Backlog backlog) {
 		try {
-			// The other destinations would wait while a large batch is repeated.
-			int attempts = backlog.behind ? 1 : RowMover.ATTEMPTS;
-			Outcome outcome = this.mover.move(backlog.name, attempts, (max) -> read(backlog, max));
-			if (outcome != Outcome.OVERTAKEN) {
-				backlog.limit = Math.min(Ledger.LARGE_BATCH, backlog.limit + Math.min(backlog.limit, BATCH_GROWTH));
-			}
-			return outcome;
+			return backlog.batches.forward();
 		}
 		catch (AtomixException ex) {
-			if (!Failures.isLackOfRoom(ex)) {
-				throw ex;
+			if (Failures.isLackOfRoom(ex) && backlog.place.lane() == null) {
+				searchCancellations(backlog);
 			}
-			if (backlog.limit > 1) {
-				// There may be room for fewer.
-				backlog.limit /= 2;
-				return Outcome.ROWS_LEFT;
-			}
-			searchCancellations(backlog);
 			throw ex;
 		}
 	}
@@ -250,23 +276,38 @@ final class Forwarder {
 	// the cancellations, so the search goes round the rows, a few at a time.
 	private void searchCancellations(Backlog backlog) {
 		long now = this.clock.nanoTime();
-		if (this.inherited.areForwarded()
+		if (this.parts.inherited().areForwarded()
 				&& (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL)) {
 			backlog.lastSearch = now;
-			backlog.searchedUpTo = this.table.findCancellations(backlog.name, backlog.searchedUpTo,
-					(key) -> withdraw(backlog.name, key));
+			backlog.searchedUpTo = this.parts.table()
+				.findCancellations(backlog.name, backlog.searchedUpTo,
+						(cancellation) -> withdraw(List.of(cancellation)));
 		}
 	}
 
-	private OutboxTable.Page read(Backlog backlog, int max) {
-		OutboxTable.Page page = this.table.read(backlog.name, Math.min(backlog.limit, max));
-		backlog.behind = !page.last();
-		if (!page.rows().isEmpty()) {
-			synchronized (this) {
-				backlog.since = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(page.rows().get(0).age());
+	private synchronized void setAge(Backlog backlog, long age) {
+		backlog.since = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(age);
+	}
+
+	/**
+	 * Gives turns to the other backlogs of a queue that a turn has concerned.
+	 */
+	private void involveOthers(Backlog backlog) {
+		backlog.batches.lanes().forEach((lane, age) -> {
+			Place place = new Place(backlog.name, lane);
+			if (!this.backlogs.containsKey(place)) {
+				forward(backlog(place), age);
+			}
+		});
+		if (backlog.place.lane() != null) {
+			// Earlier releases cannot forward their own rows while there are lanes.
+			backlog(Place.of(backlog.name)).added = true;
+			if (backlog.failure == null) {
+				lanesOf(backlog.name).stream()
+					.filter((other) -> other.failure instanceof Passing.BlockedException)
+					.forEach(this::endGathering);
 			}
 		}
-		return this.inherited.select(page);
 	}
 
 	/**
@@ -279,6 +320,7 @@ final class Forwarder {
 		backlog.failure = failure;
 		backlog.pause = (failure != null) ? Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, 2 * backlog.pause)) : 0;
 		report(backlog, done);
+		involveOthers(backlog);
 		if (failure != null) {
 			backlog.admitRequests();
 		}
@@ -287,20 +329,26 @@ final class Forwarder {
 		}
 		if ((done && backlog.next == null && !backlog.added)
 				|| (Failures.isOutageOfCluster(failure) && backlog.since == null)) {
-			this.backlogs.remove(backlog.name);
+			this.backlogs.remove(backlog.place);
 		}
-		else if (done && !backlog.awaited) {
+		else if ((done && !backlog.awaited) || failure instanceof Passing.BlockedException) {
 			backlog.gathering = true;
-			this.loop.schedule(GATHERING, () -> endGathering(backlog));
+			this.loop.schedule(done ? GATHERING : backlog.pause, () -> endGathering(backlog));
 		}
 		else {
-			planTurn(backlog, (backlog.behind && outcome == Outcome.OVERTAKEN) ? PAUSE_WHEN_OVERTAKEN : backlog.pause);
+			planTurn(backlog, (backlog.batches.isBehind() && outcome == Outcome.OVERTAKEN) ? PAUSE_WHEN_OVERTAKEN
+					: backlog.pause);
 		}
 		notifyAll();
 		return (done || failure != null) ? backlog.takeRequests() : List.of();
 	}
 
 	private void report(Backlog backlog, boolean done) {
+		// Between two refusals, a queue takes what its listeners have made room for.
+		if (backlog.failure != null || done) {
+			backlog.refusal = (backlog.failure != null && Failures.isLackOfRoom(backlog.failure))
+					? backlog.failure.getMessage() : null;
+		}
 		if (backlog.failure != null && age(backlog) >= WARNING_AGE) {
 			if (backlog.problem == null) {
 				backlog.problem = new NodeProblem(this.atomix, logger, PROBLEM_LIFETIME);
@@ -315,7 +363,11 @@ final class Forwarder {
 		else if (backlog.problem != null && done) {
 			backlog.problem.resolve();
 			backlog.problem = null;
-			logger.info("The outbox has forwarded all calls for '" + backlog.name + "'");
+			logger.info("The outbox has forwarded " + (this.backlogs.values()
+				.stream()
+				.anyMatch((other) -> other.problem != null && other.name.equals(backlog.name)) ? "some of the waiting"
+						: "all")
+					+ " calls for '" + backlog.name + "'");
 		}
 	}
 
@@ -328,6 +380,20 @@ final class Forwarder {
 	 */
 	synchronized Duration oldest() {
 		return Duration.ofNanos(this.backlogs.values().stream().mapToLong(this::age).max().orElse(0));
+	}
+
+	/**
+	 * Returns why rows have no room, in the words of their queues.
+	 */
+	synchronized List<String> refusals() {
+		return this.backlogs.values()
+			.stream()
+			.map((backlog) -> backlog.refusal)
+			.filter(Objects::nonNull)
+			.distinct()
+			.sorted()
+			.limit(MAX_REFUSALS)
+			.toList();
 	}
 
 	synchronized boolean isIdle() {
@@ -361,11 +427,28 @@ final class Forwarder {
 	}
 
 	/**
-	 * A destination that has rows, or may have.
+	 * Where rows wait.
+	 *
+	 * @param lane null for the rows that are in none
 	 */
-	private static final class Backlog {
+	private record Place(String destination, @Nullable String lane) {
+
+		static Place of(String destination) {
+			return new Place(destination, null);
+		}
+
+	}
+
+	/**
+	 * A place that has rows, or may have.
+	 */
+	private final class Backlog {
+
+		private final Place place;
 
 		private final String name;
+
+		private final Batches batches;
 
 		/** The requests that were made before the current turn began. */
 		private final List<CompletableFuture<Void>> admitted = new ArrayList<>();
@@ -379,18 +462,18 @@ final class Forwarder {
 		/** Whether a later call has to wait for the next turn. */
 		private boolean awaited;
 
-		/** Whether the next turn is put off, so that more rows share it. */
+		/**
+		 * Whether the next turn is put off, so that more rows share it or another lane
+		 * moves on.
+		 */
 		private boolean gathering;
-
-		/** Whether the table had more rows than the last batch. */
-		private boolean behind;
 
 		/** When the oldest row was written, or null if none is known. */
 		private @Nullable Long since;
 
 		private @Nullable RuntimeException failure;
 
-		private int limit = Ledger.LARGE_BATCH;
+		private @Nullable String refusal;
 
 		private long pause;
 
@@ -400,8 +483,10 @@ final class Forwarder {
 
 		private @Nullable NodeProblem problem;
 
-		Backlog(String name) {
-			this.name = name;
+		Backlog(Place place) {
+			this.place = place;
+			this.name = place.destination();
+			this.batches = new Batches(this.name, place.lane(), Forwarder.this.parts, (age) -> setAge(this, age));
 		}
 
 		CompletableFuture<Void> request() {

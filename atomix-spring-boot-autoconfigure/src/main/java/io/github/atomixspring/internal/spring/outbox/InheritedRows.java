@@ -64,7 +64,7 @@ final class InheritedRows {
 
 	private static boolean mayOvertake(Row row) {
 		OutboxCall call = row.call();
-		return call != null && call.key() == null && !call.needsOrder();
+		return call != null && call.cancellations().isEmpty();
 	}
 
 	/**

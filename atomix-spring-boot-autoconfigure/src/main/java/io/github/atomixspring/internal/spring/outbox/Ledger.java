@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -33,8 +35,13 @@ import org.springframework.util.StringUtils;
  * It has the last batch of each source, because several applications can send to one
  * queue. A forwarder may only replace the batch of its own source: it cannot delete rows
  * in the databases of others.
+ *
+ * @param withLanes the sources that have rows in {@link Lanes}. Earlier releases would
+ * overtake those rows, and so must fail to parse the text while there are any
  */
-record Ledger(Map<String, List<Row.Id>> batches) {
+record Ledger(Map<String, List<Row.Id>> batches, Set<String> withLanes) {
+
+	private static final String LANES = "lanes=only a newer release can forward these rows:";
 
 	static final int MAX_SOURCES = 16;
 
@@ -51,14 +58,30 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 
 	static Ledger parse(@Nullable String text) {
 		Map<String, List<Row.Id>> batches = new LinkedHashMap<>();
+		Set<String> withLanes = new TreeSet<>();
 		for (String batch : StringUtils.tokenizeToStringArray(text, ";")) {
+			if (batch.startsWith(LANES)) {
+				withLanes.addAll(List.of(batch.substring(LANES.length()).split(",")));
+				continue;
+			}
 			String[] parts = batch.split("[=,:]");
 			batches.put(parts[0],
 					IntStream.range(0, parts.length / 2)
 						.mapToObj((i) -> new Row.Id(Long.parseLong(parts[2 * i + 1]), Long.parseLong(parts[2 * i + 2])))
 						.toList());
 		}
-		return new Ledger(batches);
+		return new Ledger(batches, withLanes);
+	}
+
+	Ledger withLanes(String source, boolean any) {
+		Set<String> sources = new TreeSet<>(this.withLanes);
+		if (any) {
+			sources.add(source);
+		}
+		else {
+			sources.remove(source);
+		}
+		return new Ledger(this.batches, sources);
 	}
 
 	boolean hasOtherThan(String source) {
@@ -72,6 +95,11 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 	String textWith(String source, List<Row.Id> batch) {
 		Map<String, List<Row.Id>> newestFirst = new LinkedHashMap<>(Map.of(source, batch));
 		this.batches.forEach(newestFirst::putIfAbsent);
+		List<String> sources = newestFirst.keySet()
+			.stream()
+			.limit(MAX_SOURCES)
+			.filter(this.withLanes::contains)
+			.toList();
 		return newestFirst.entrySet()
 			.stream()
 			.limit(MAX_SOURCES)
@@ -79,7 +107,7 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 				.stream()
 				.map((id) -> id.sequence() + ":" + id.token())
 				.collect(Collectors.joining(",", entry.getKey() + "=", "")))
-			.collect(Collectors.joining(";"));
+			.collect(Collectors.joining(";", "", sources.isEmpty() ? "" : ";" + LANES + String.join(",", sources)));
 	}
 
 }

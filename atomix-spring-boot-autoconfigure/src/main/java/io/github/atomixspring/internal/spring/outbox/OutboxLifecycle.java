@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
@@ -171,6 +172,15 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	public @Nullable Duration oldest() {
 		Outbox current = this.outboxes.current();
 		return (current != null) ? current.oldest() : null;
+	}
+
+	/**
+	 * Returns why rows that this instance is trying to forward have no room. The texts
+	 * name the groups and ordering keys that fill their queues.
+	 */
+	public List<String> refusals() {
+		Outbox current = this.outboxes.current();
+		return (current != null) ? current.refusals() : List.of();
 	}
 
 	public CallsFromMemory callsFromMemory() {

@@ -296,11 +296,10 @@ final class OutboxOpening {
 		if (table == null || this.stopped) {
 			return CompletableFuture.completedFuture(known.isProblemTransient());
 		}
-		return CompletableFuture.supplyAsync(() -> !table.read(destination, 1).rows().isEmpty(), this.loop)
-			.exceptionally((failure) -> {
-				logger.debug("The outbox cannot be read, and so may have rows", failure);
-				return true;
-			});
+		return CompletableFuture.supplyAsync(() -> table.hasRows(destination), this.loop).exceptionally((failure) -> {
+			logger.debug("The outbox cannot be read, and so may have rows", failure);
+			return true;
+		});
 	}
 
 	/**

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -32,14 +34,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls that one transaction has put off. Of those with the same key, only the last
  * one takes effect. A call that only adds if absent replaces none, and the table decides
- * about it.
+ * about it. A cancellation of all tasks of a group or an ordering key also concerns the
+ * calls before it.
  */
 final class PendingCalls {
 
 	private final List<Pending> calls = new ArrayList<>();
 
+	/**
+	 * The places in that list of each cancellation of all tasks, by its node and its
+	 * call.
+	 */
+	private final Map<Cancellation, NavigableSet<Integer>> cancellations = new HashMap<>();
+
 	synchronized CompletableFuture<?> add(Key key, OutboxCall request, Delivery delivery) {
-		Pending call = new Pending(key, request, delivery);
+		Pending call = new Pending(key, this.calls.size(), request, delivery);
+		if (request.cancelsAll()) {
+			this.cancellations.computeIfAbsent(new Cancellation(key.node(), request), (absent) -> new TreeSet<>())
+				.add(call.place);
+		}
 		this.calls.add(call);
 		return call.outcome;
 	}
@@ -56,13 +69,33 @@ final class PendingCalls {
 		List<Pending> undone = this.calls.subList(Math.min(size, this.calls.size()), this.calls.size());
 		undone.forEach(Pending::abandon);
 		undone.clear();
+		this.cancellations.values().forEach((places) -> places.tailSet(size).clear());
 	}
 
 	/**
 	 * Returns whether the last call for a key adds something, or null if there is none.
 	 */
 	synchronized @Nullable Boolean adds(Key key) {
-		return withKey(key).map((call) -> !call.cancels).reduce((earlier, later) -> later).orElse(null);
+		return withKey(key).reduce((earlier, later) -> later)
+			.map((call) -> !call.cancels && !isCanceled(call))
+			.orElse(null);
+	}
+
+	/**
+	 * Returns whether a call cancels the group or the ordering key of an earlier task.
+	 */
+	synchronized boolean cancelsAllOf(Object node, OutboxCall task) {
+		return isCanceledAfter(-1, node, task.cancellationsOfAll());
+	}
+
+	private boolean isCanceled(Pending call) {
+		return !call.cancels && isCanceledAfter(call.place, call.key.node(), call.cancellationsOfAll);
+	}
+
+	private boolean isCanceledAfter(int place, Object node, List<OutboxCall> calls) {
+		return calls.stream()
+			.map((call) -> this.cancellations.get(new Cancellation(node, call)))
+			.anyMatch((places) -> places != null && places.higher(place) != null);
 	}
 
 	/**
@@ -103,7 +136,7 @@ final class PendingCalls {
 				.forEach((call) -> last.put(call.key, call));
 		}
 		for (Pending call : this.calls) {
-			if (committed && !call.dropped && (!call.replaces || last.get(call.key) == call)) {
+			if (committed && !call.dropped && !isCanceled(call) && (!call.replaces || last.get(call.key) == call)) {
 				call.deliver();
 			}
 			else {
@@ -111,6 +144,7 @@ final class PendingCalls {
 			}
 		}
 		this.calls.clear();
+		this.cancellations.clear();
 		return last.keySet();
 	}
 
@@ -147,11 +181,18 @@ final class PendingCalls {
 
 	}
 
+	private record Cancellation(Object node, OutboxCall call) {
+	}
+
 	private static final class Pending {
 
 		private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
 
 		private final Key key;
+
+		private final int place;
+
+		private final List<OutboxCall> cancellationsOfAll;
 
 		private final boolean cancels;
 
@@ -161,8 +202,10 @@ final class PendingCalls {
 
 		private boolean dropped;
 
-		Pending(Key key, OutboxCall request, Delivery delivery) {
+		Pending(Key key, int place, OutboxCall request, Delivery delivery) {
 			this.key = key;
+			this.place = place;
+			this.cancellationsOfAll = request.cancellationsOfAll();
 			this.cancels = request.cancels();
 			this.replaces = request.key() != null && !request.ifAbsent();
 			this.delivery = delivery;
@@ -174,7 +217,7 @@ final class PendingCalls {
 
 		void abandon() {
 			this.outcome.completeExceptionally(new CancellationException(
-					"The transaction was not committed, or a later call has used the same key"));
+					"The transaction was not committed, or a later call has replaced or canceled this one"));
 		}
 
 	}

@@ -65,7 +65,7 @@ public final class RepeatedCalls {
 	 * @param attempt makes the call without blocking
 	 * @return the outcome of the last attempt, or that of the replacement
 	 */
-	public CompletableFuture<?> send(Session session, String destination, @Nullable String key, int size,
+	public CompletableFuture<?> send(Session session, String destination, @Nullable Object key, int size,
 			Supplier<CompletableFuture<?>> attempt) {
 		Call call;
 		Call replaced;
@@ -211,7 +211,7 @@ public final class RepeatedCalls {
 	 * Returns a future that completes when no call with a key can be repeated, or fails
 	 * because one has been refused.
 	 */
-	synchronized CompletableFuture<Void> lastAttempt(String destination, String key) {
+	synchronized CompletableFuture<Void> lastAttempt(String destination, Object key) {
 		Line line = this.lines.get(destination);
 		Call call = (line != null) ? line.byKey.get(key) : null;
 		return (call != null) ? call.lastAttempt : CompletableFuture.completedFuture(null);
@@ -236,7 +236,7 @@ public final class RepeatedCalls {
 
 		private final Set<Call> calls = new LinkedHashSet<>();
 
-		private final Map<String, Call> byKey = new HashMap<>();
+		private final Map<Object, Call> byKey = new HashMap<>();
 
 		private final String destination;
 
@@ -263,7 +263,7 @@ public final class RepeatedCalls {
 
 		private final Line line;
 
-		private final @Nullable String key;
+		private final @Nullable Object key;
 
 		private final int size;
 
@@ -278,7 +278,7 @@ public final class RepeatedCalls {
 
 		private boolean sending;
 
-		Call(Session session, Line line, @Nullable String key, int size, Supplier<CompletableFuture<?>> attempt) {
+		Call(Session session, Line line, @Nullable Object key, int size, Supplier<CompletableFuture<?>> attempt) {
 			this.session = session;
 			this.line = line;
 			this.key = key;

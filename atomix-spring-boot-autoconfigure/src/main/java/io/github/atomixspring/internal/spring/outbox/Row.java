@@ -23,10 +23,20 @@ import org.jspecify.annotations.Nullable;
  * A row of the outbox.
  *
  * @param age the milliseconds since it was written, at least
- * @param call what it asks for, with the delay that is left; null if a later row has the
- * same key
+ * @param call what it asks for, with the delay that is left; null if a later row has made
+ * it obsolete, or if it is a companion
+ * @param companionOf the group and the ordering key of the row before it, if this one
+ * only puts that key into the index
  */
-record Row(Row.Id id, long age, @Nullable OutboxCall call) {
+record Row(Row.Id id, long age, @Nullable OutboxCall call, @Nullable OutboxCall companionOf) {
+
+	Row(Row.Id id, long age, @Nullable OutboxCall call) {
+		this(id, age, call, null);
+	}
+
+	long sequence() {
+		return this.id.sequence();
+	}
 
 	/**
 	 * Identifies a row.

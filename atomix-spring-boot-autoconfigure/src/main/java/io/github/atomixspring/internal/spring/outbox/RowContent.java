@@ -36,6 +36,12 @@ final class RowContent {
 	private static final int FORMAT = 2;
 
 	/**
+	 * Has the group before the other fields. Only calls that earlier releases would
+	 * misread have this format, which those leave in the table.
+	 */
+	private static final int FORMAT_WITH_GROUP = 3;
+
+	/**
 	 * The due time by the writer's clock is kept if it is this close to that by the
 	 * reader's, so that an instant stays exactly what the caller gave.
 	 */
@@ -48,7 +54,10 @@ final class RowContent {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try (DataOutputStream out = new DataOutputStream(bytes)) {
 			out.writeUTF(call.destination());
-			out.writeByte(FORMAT);
+			out.writeByte(call.needsGroups() ? FORMAT_WITH_GROUP : FORMAT);
+			if (call.needsGroups()) {
+				out.writeUTF(Objects.requireNonNullElse(call.group(), ""));
+			}
 			out.writeUTF(Objects.requireNonNullElse(call.key(), ""));
 			out.writeLong(call.delay());
 			out.writeLong(call.dueAt());
@@ -77,9 +86,10 @@ final class RowContent {
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(content));
 		String destination = in.readUTF();
 		int format = in.readUnsignedByte();
-		if (format != FORMAT) {
+		if (format != FORMAT && format != FORMAT_WITH_GROUP) {
 			throw new IOException("it has the format " + format + ", which this release does not know");
 		}
+		String group = (format == FORMAT_WITH_GROUP) ? readOptional(in) : null;
 		String key = readOptional(in);
 		long delay = in.readLong() - age;
 		long dueAt = in.readLong();
@@ -88,7 +98,7 @@ final class RowContent {
 		boolean ifAbsent = in.readBoolean();
 		return new OutboxCall(destination, key, in.readBoolean() ? null : in.readAllBytes(), delay,
 				(Math.abs(now + delay - dueAt) <= CLOCK_TOLERANCE_MILLIS) ? dueAt : now + delay, orderingKey, headers,
-				ifAbsent);
+				ifAbsent, group);
 	}
 
 	private static @Nullable String readOptional(DataInputStream in) throws IOException {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -30,7 +31,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Applies the rows that cancel or replace a task ahead of their turn, since withdrawing
+ * Applies the rows that cancel or replace tasks ahead of their turn, since withdrawing
  * needs no room. They are found by the index of the keys, however many rows wait.
  */
 final class Withdrawals {
@@ -41,8 +42,10 @@ final class Withdrawals {
 
 	private static final int MAX_KEYS = 10_000;
 
-	/** For each destination that has a turn coming, the requests by their keys. */
-	private final Map<String, Map<String, CompletableFuture<Void>>> requests = new HashMap<>();
+	/**
+	 * For each destination that has a turn coming, the requests by what they look for.
+	 */
+	private final Map<String, Map<OutboxCall, CompletableFuture<Void>>> requests = new HashMap<>();
 
 	private final RowMover mover;
 
@@ -57,11 +60,12 @@ final class Withdrawals {
 	}
 
 	/**
-	 * Applies the withdrawals of a key that are committed by now. After a failure, their
-	 * rows are still in the table.
+	 * Applies the withdrawals of a key, an ordering key or a group that are committed by
+	 * now. After a failure, their rows are still in the table.
 	 */
-	synchronized CompletableFuture<Void> apply(String destination, String key) {
-		Map<String, CompletableFuture<Void>> keys = this.requests.computeIfAbsent(destination, (name) -> {
+	synchronized CompletableFuture<Void> apply(OutboxCall cancellation) {
+		String destination = cancellation.destination();
+		Map<OutboxCall, CompletableFuture<Void>> keys = this.requests.computeIfAbsent(destination, (name) -> {
 			planTurn(name);
 			return new LinkedHashMap<>();
 		});
@@ -69,16 +73,16 @@ final class Withdrawals {
 			return CompletableFuture.failedFuture(new LimitExceededException(
 					MAX_KEYS + " keys of '" + destination + "' wait to be looked up in the outbox"));
 		}
-		return keys.computeIfAbsent(key, (absent) -> new CompletableFuture<>());
+		return keys.computeIfAbsent(cancellation, (absent) -> new CompletableFuture<>());
 	}
 
 	private void planTurn(String destination) {
 		this.loop.execute(BackgroundWork.of(() -> takeTurn(destination, nextBatch(destination))));
 	}
 
-	private synchronized Map<String, CompletableFuture<Void>> nextBatch(String destination) {
-		Map<String, CompletableFuture<Void>> keys = this.requests.getOrDefault(destination, Map.of());
-		Map<String, CompletableFuture<Void>> batch = new HashMap<>();
+	private synchronized Map<OutboxCall, CompletableFuture<Void>> nextBatch(String destination) {
+		Map<OutboxCall, CompletableFuture<Void>> keys = this.requests.getOrDefault(destination, Map.of());
+		Map<OutboxCall, CompletableFuture<Void>> batch = new HashMap<>();
 		keys.keySet().stream().limit(KEYS_PER_TURN).toList().forEach((key) -> batch.put(key, keys.remove(key)));
 		if (keys.isEmpty()) {
 			this.requests.remove(destination);
@@ -89,7 +93,7 @@ final class Withdrawals {
 		return batch;
 	}
 
-	private void takeTurn(String destination, Map<String, CompletableFuture<Void>> batch) {
+	private void takeTurn(String destination, Map<OutboxCall, CompletableFuture<Void>> batch) {
 		Supplier<OutboxTable.Page> reader = () -> this.table.readWithdrawals(destination, batch.keySet());
 		try {
 			// Most keys have no rows, and need no call of the cluster.

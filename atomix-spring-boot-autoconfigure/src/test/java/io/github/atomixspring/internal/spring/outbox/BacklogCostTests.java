@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,6 +82,34 @@ class BacklogCostTests {
 	}
 
 	@Test
+	void otherRowsPassALaneWithoutPassingOverIt() throws SQLException {
+		OutboxTable table = tableWith("backlog", 20_000, "mails");
+		Digests digests = new Digests("shop");
+		OutboxCall noisy = OutboxCall.ofTask("mails", null, "endpoint", "noisy");
+		this.jdbc.update("UPDATE backlog SET DESTINATION = ?, KEY_DIGEST = ?, CANCELS = -2, CONTENT = ?",
+				digests.lane(noisy), digests.orderingKey(noisy), RowContent.write(noisy));
+		table.insert(this.jdbc, OutboxCall.ofTask("mails", null, "endpoint", "noisy"));
+		table.insert(this.jdbc, OutboxCall.ofTask("mails", null, "endpoint", "sharing"));
+		table.insert(this.jdbc, OutboxCall.ofTask("mails", "key", "other", "quiet"));
+		assertThat(rowsReadBy(() -> pass(table, digests.lane(noisy)))).as("without statistics").isBetween(1L, 2_000L);
+		this.jdbc.execute("ANALYZE backlog");
+		assertThat(rowsReadBy(() -> pass(table, digests.lane(noisy)))).as("with statistics").isBetween(1L, 2_000L);
+	}
+
+	private void pass(OutboxTable table, String lane) {
+		Passing passing = new Passing(table);
+		OutboxTable.Page page = passing.sort("mails", table.read("mails", null, Ledger.LARGE_BATCH), Set.of(),
+				(ages) -> {
+				});
+		assertThat(page.rows().getFirst().call().group()).isEqualTo("quiet");
+		table.lanes().move(page.detour().moves());
+		assertThat(table.lanes().firstRows("mails")).hasSize(2);
+		assertThat(passing.admit("mails", lane, table.read("mails", lane, 100)).rows()).hasSize(100);
+		assertThat(passing.laneBefore(OutboxCall.ofTask("mails", "free", "other", "quiet"))).isEmpty();
+		assertThat(passing.laneBefore(OutboxCall.ofTask("mails", null, "endpoint", null))).contains(lane);
+	}
+
+	@Test
 	@Tag("long")
 	void turnTakesAboutAsLongWithTenTimesTheRows() throws SQLException {
 		OutboxTable small = tableWith("small", 50_000, "mails");
@@ -119,9 +148,13 @@ class BacklogCostTests {
 		long start = System.nanoTime();
 		List<String> found = new ArrayList<>();
 		table.forEachWaiting(0, (queue, age) -> found.add(queue));
-		table.findCancellations("mails", 5_000, found::add);
-		table.readWithdrawals("mails", Stream.iterate("key", (key) -> key + "+").limit(50).collect(Collectors.toSet()));
-		table.delete(table.read("mails", Ledger.LARGE_BATCH)
+		table.findCancellations("mails", 5_000, (call) -> found.add(call.key()));
+		table.readWithdrawals("mails",
+				Stream.iterate("key", (key) -> key + "+")
+					.limit(50)
+					.map((key) -> OutboxCall.cancellation("mails", key))
+					.collect(Collectors.toSet()));
+		table.delete(table.read("mails", null, Ledger.LARGE_BATCH)
 			.first(Ledger.SMALL_BATCH)
 			.rows()
 			.stream()
@@ -132,8 +165,12 @@ class BacklogCostTests {
 	}
 
 	private long rowsReadByATurn(OutboxTable table) {
+		return rowsReadBy(() -> takeTurn(table));
+	}
+
+	private long rowsReadBy(Runnable statements) {
 		long before = rowsRead();
-		takeTurn(table);
+		statements.run();
 		return rowsRead() - before;
 	}
 

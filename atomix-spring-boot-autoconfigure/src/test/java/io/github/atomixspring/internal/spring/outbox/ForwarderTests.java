@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.bridge.OutboxTransaction;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -62,6 +63,8 @@ class ForwarderTests {
 
 	private static final Row ROW = new Row(new Row.Id(1, 1), 0, null);
 
+	private static final OutboxCall LETTER = OutboxCall.ofTask("letters", "key", null, null);
+
 	private final Atomix atomix = mock();
 
 	private final TransactionalMap<String, String> ledgers = mock();
@@ -70,8 +73,11 @@ class ForwarderTests {
 
 	private final EventLoop loop = mock();
 
-	private final Forwarder forwarder = new Forwarder(this.atomix, new RowMover(this.atomix, this.table, Map.of()),
-			this.table, new InheritedRows(() -> true, mock()), this.loop);
+	private final Passing passing = mock();
+
+	private final Forwarder forwarder = new Forwarder(this.atomix, new Batches.Parts(this.table,
+			new RowMover(this.atomix, this.table, Map.of()), this.passing, new InheritedRows(() -> true, mock())),
+			this.loop);
 
 	private final Queue<Runnable> turns = new ArrayDeque<>();
 
@@ -96,7 +102,9 @@ class ForwarderTests {
 			return null;
 		});
 		given(this.table.source()).willReturn("shop");
-		given(this.table.read(any(), anyInt())).willAnswer((call) -> read(call.getArgument(0), call.getArgument(1)));
+		given(this.table.read(any(), any(), anyInt()))
+			.willAnswer((call) -> read(call.getArgument(0), call.getArgument(2)));
+		given(this.passing.sort(any(), any(), any(), any())).willAnswer((call) -> call.getArgument(1));
 		Transaction transaction = mock(Transaction.class, withSettings().extraInterfaces(OutboxTransaction.class));
 		willReturn(this.ledgers).given(transaction).map(any());
 		TransactionService transactions = mock();
@@ -120,7 +128,7 @@ class ForwarderTests {
 
 	@Test
 	void onlyABacklogIsLeftToAFasterInstance() {
-		this.forwarder.committed("letters", null);
+		this.forwarder.committed("letters", List.of());
 
 		this.turns.remove().run();
 		assertThat(this.lastPause).as("the pause of the backlog").isEqualTo(Duration.ofSeconds(1));
@@ -170,7 +178,7 @@ class ForwarderTests {
 	@Test
 	void rowThatComesAloneIsForwardedAtOnce() {
 		endBacklog();
-		this.forwarder.committed("letters", null);
+		this.forwarder.committed("letters", List.of());
 		assertThat(this.lastPause).isZero();
 		this.turns.remove().run();
 		assertThat(this.batches).hasSize(1);
@@ -179,8 +187,8 @@ class ForwarderTests {
 
 	@Test
 	void rowsThatKeepComingShareABatch() {
-		beginStream(() -> this.forwarder.committed("letters", null));
-		List<CompletableFuture<Void>> rows = Stream.generate(() -> this.forwarder.committed("letters", null))
+		beginStream(() -> this.forwarder.committed("letters", List.of()));
+		List<CompletableFuture<Void>> rows = Stream.generate(() -> this.forwarder.committed("letters", List.of()))
 			.limit(3)
 			.toList();
 		assertThat(this.lastPause).isEqualTo(Duration.ofNanos(Forwarder.GATHERING));
@@ -191,19 +199,19 @@ class ForwarderTests {
 
 	@Test
 	void batchThatIsAwaitedGathersNoRows() {
-		beginStream(() -> this.forwarder.forwardAll("letters"));
+		beginStream(() -> this.forwarder.forwardAll(LETTER));
 		assertThat(this.lastPause).isZero();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ordered call", "call with a key", "cancellation" })
 	void callerEndsTheGathering(String caller) {
-		beginStream(() -> this.forwarder.committed("letters", null));
+		beginStream(() -> this.forwarder.committed("letters", List.of()));
 		Runnable timer = this.turns.remove();
 		CompletableFuture<Void> forwarded = switch (caller) {
-			case "ordered call" -> this.forwarder.forwardAll("letters");
-			case "call with a key" -> this.forwarder.forwardUnlessBlocked("letters", null);
-			default -> this.forwarder.committed("letters", "order-17");
+			case "ordered call" -> this.forwarder.forwardAll(LETTER);
+			case "call with a key" -> this.forwarder.forwardUnlessBlocked(LETTER, List.of());
+			default -> this.forwarder.committed("letters", List.of(OutboxCall.cancellation("letters", "order-17")));
 		};
 		assertThat(this.lastPause).isZero();
 		takeAllTurns();
@@ -221,7 +229,7 @@ class ForwarderTests {
 			call.run();
 			return Status.COMMITTED;
 		};
-		this.forwarder.committed("letters", null);
+		this.forwarder.committed("letters", List.of());
 		this.turns.remove().run();
 		this.cluster = (batch) -> Status.COMMITTED;
 	}
@@ -244,7 +252,7 @@ class ForwarderTests {
 		this.turns.remove().run();
 		this.batches.clear();
 
-		this.forwarder.committed("letters", null);
+		this.forwarder.committed("letters", List.of());
 		this.turns.remove().run();
 		this.turns.remove().run();
 		assertThat(this.batches).extracting(Batch::destination).containsExactly(BACKLOG, "letters");

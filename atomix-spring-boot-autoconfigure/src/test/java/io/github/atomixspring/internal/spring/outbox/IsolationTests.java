@@ -136,7 +136,7 @@ class IsolationTests {
 		this.table.insert(jdbc(this.other), OutboxCall.cancellation(QUEUE, "key"));
 		this.table.checkWritable();
 		assertThat(waiting()).containsExactly(QUEUE);
-		List<Row> rows = this.table.read(QUEUE, 10).rows();
+		List<Row> rows = this.table.read(QUEUE, null, 10).rows();
 		assertThat(rows).singleElement().extracting((row) -> row.call().content()).isEqualTo(CALL.content());
 		this.table.delete(List.of(rows.get(0).id()));
 		assertThat(waiting()).isEmpty();
@@ -158,7 +158,7 @@ class IsolationTests {
 	@MethodSource("levels")
 	void twoInstancesCanDeleteTheSameRow(int level) throws SQLException {
 		connect(level);
-		Row.Id row = this.table.read(QUEUE, 1).rows().get(0).id();
+		Row.Id row = this.table.read(QUEUE, null, 1).rows().get(0).id();
 		jdbc(this.other).execute("DELETE FROM ATOMIX_OUTBOX");
 		CompletableFuture<Void> deletion = CompletableFuture.runAsync(() -> this.table.delete(List.of(row)));
 		await().until(() -> jdbc(this.other).queryForObject(countBlockedStatements(), Integer.class) > 0);
@@ -193,7 +193,7 @@ class IsolationTests {
 		willReturn(oracle).given(this.own).getMetaData();
 		OutboxTable onOracle = new OutboxTable(new OutboxDatabase(source(this.own)), "ATOMIX_OUTBOX", "shop",
 				Schedulers.fallback());
-		this.table.read(QUEUE, 2).rows().forEach((row) -> onOracle.delete(List.of(row.id())));
+		this.table.read(QUEUE, null, 2).rows().forEach((row) -> onOracle.delete(List.of(row.id())));
 		then(this.own).should(times(2)).prepareStatement("DELETE FROM ATOMIX_OUTBOX WHERE SEQ IN (?) AND TOKEN IN (?)");
 		assertThat(waiting()).isEmpty();
 	}

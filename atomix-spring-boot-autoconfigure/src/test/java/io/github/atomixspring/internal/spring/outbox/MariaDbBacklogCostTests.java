@@ -84,15 +84,15 @@ class MariaDbBacklogCostTests {
 		this.jdbc.execute("DELETE FROM ATOMIX_OUTBOX WHERE KEY_DIGEST IS NULL");
 		addRows(ROWS, "md5(N.seq)", ifAbsent ? -1 : 0);
 		long before = rowsRead();
-		assertThat(this.table.read("mails", BATCH).rows()).hasSize(BATCH);
+		assertThat(this.table.read("mails", null, BATCH).rows()).hasSize(BATCH);
 		assertThat(rowsRead() - before).isBetween((long) BATCH, 5L * BATCH);
 	}
 
 	@Test
 	void rowsAreStillReadAfterTheIndexWasDropped() {
-		this.table.read("mails", BATCH);
+		this.table.read("mails", null, BATCH);
 		this.jdbc.execute("ALTER TABLE ATOMIX_OUTBOX DROP INDEX KEY_DIGEST");
-		assertThat(this.table.read("mails", BATCH).rows()).hasSize(1);
+		assertThat(this.table.read("mails", null, BATCH).rows()).hasSize(1);
 	}
 
 	private void addRows(int count, String key, int cancels) {

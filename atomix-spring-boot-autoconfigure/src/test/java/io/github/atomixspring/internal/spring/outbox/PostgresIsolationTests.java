@@ -48,7 +48,7 @@ class PostgresIsolationTests extends IsolationTests {
 		this.other.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
 		jdbc(this.other).execute("SELECT 1");
 		assertThat(waiting()).containsExactly(QUEUE);
-		this.table.delete(List.of(this.table.read(QUEUE, 1).rows().get(0).id()));
+		this.table.delete(List.of(this.table.read(QUEUE, null, 1).rows().get(0).id()));
 		assertThat(jdbc(this.other).queryForList("SELECT * FROM pg_locks WHERE mode = 'SIReadLock'")).isEmpty();
 	}
 
