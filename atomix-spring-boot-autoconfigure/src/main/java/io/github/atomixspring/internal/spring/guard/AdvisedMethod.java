@@ -44,7 +44,8 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
  * A method that this library calls through the proxy of its bean, and whose own result it
  * needs to know. What the proxy returns does not tell: an advice can skip the method, and
  * {@code @Async} returns before it has run. So the first call adds interceptors to the
- * proxy: in front of all advice, around {@code @Async}, and behind all advice.
+ * proxy: in front of all advice, around {@code @Async}, inside {@code @Transactional},
+ * and behind all advice.
  */
 public final class AdvisedMethod {
 
@@ -140,6 +141,10 @@ public final class AdvisedMethod {
 				proxy.addAdvisor(i + 1, new DefaultPointcutAdvisor(both, (MethodInterceptor) AdvisedMethod::resume));
 				proxy.addAdvisor(i, new DefaultPointcutAdvisor(both, (MethodInterceptor) AdvisedMethod::fork));
 			}
+			else if (Libraries.TRANSACTIONS) {
+				int next = i + 1;
+				RetryRollback.behind(advisors[i], method).ifPresent((rollback) -> proxy.addAdvisor(next, rollback));
+			}
 		}
 		proxy.addAdvisor(0, new Entry(this.name, method));
 	}
@@ -179,11 +184,9 @@ public final class AdvisedMethod {
 		if (call.isSkipped()) {
 			this.detached = true;
 		}
-		Invoker target = (Libraries.TRANSACTIONS && call.isRepeatable())
-				? () -> RetryRollback.around(invocation, invocation::proceed) : invocation::proceed;
 		// The target can be a proxy too, as that of a scoped bean.
-		return watch(invocation.getThis()) ? call.passToProxy(target)
-				: proceed(() -> call.runMethod(target), call.beginRun());
+		return watch(invocation.getThis()) ? call.passToProxy(invocation::proceed)
+				: proceed(() -> call.runMethod(invocation::proceed), call.beginRun());
 	}
 
 	private static @Nullable Object proceed(Invoker invoker, CompletableFuture<@Nullable Object> end) throws Throwable {

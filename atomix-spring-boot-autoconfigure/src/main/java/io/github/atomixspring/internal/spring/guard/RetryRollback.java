@@ -16,14 +16,22 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.util.Optional;
 import java.util.concurrent.Future;
 
-import io.github.atomixspring.internal.spring.work.Invoker;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.Pointcuts;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -31,18 +39,38 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * repeated. Spring commits after a checked exception, and each attempt would then add to
  * the one before. It is only loaded where spring-tx is on the class path.
  */
-final class RetryRollback {
+final class RetryRollback implements MethodInterceptor {
 
-	private RetryRollback() {
+	private final TransactionAttributeSource source;
+
+	private RetryRollback(TransactionAttributeSource source) {
+		this.source = source;
 	}
 
 	/**
-	 * Runs the method behind all advice of an invocation.
+	 * Returns what must come directly behind an advisor, if that begins transactions.
+	 * Advice inside the transaction may still handle a failure, and a rollback would then
+	 * lose work that counts as done.
 	 */
-	static @Nullable Object around(MethodInvocation invocation, Invoker method) throws Throwable {
+	static Optional<Advisor> behind(Advisor advisor, Pointcut method) {
+		if (advisor instanceof PointcutAdvisor matching
+				&& advisor.getAdvice() instanceof TransactionAspectSupport aspect
+				&& aspect.getTransactionAttributeSource() instanceof TransactionAttributeSource source) {
+			return Optional.of(new DefaultPointcutAdvisor(Pointcuts.intersection(method, matching.getPointcut()),
+					new RetryRollback(source)));
+		}
+		return Optional.empty();
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		AdvisedCall call = AdvisedCall.of(invocation);
+		if (call == null || !call.isRepeatable() || !TransactionSynchronizationManager.isActualTransactionActive()) {
+			return invocation.proceed();
+		}
 		Object result;
 		try {
-			result = method.invoke();
+			result = invocation.proceed();
 		}
 		catch (Throwable ex) {
 			rollBackUnlessRuled(invocation, ex);
@@ -55,10 +83,11 @@ final class RetryRollback {
 		return result;
 	}
 
-	private static void rollBackUnlessRuled(MethodInvocation invocation, Throwable failure) {
-		if (TransactionSynchronizationManager.isActualTransactionActive()
-				&& Propagations.attribute(invocation, null) instanceof RuleBasedTransactionAttribute rules
-				&& !rules.rollbackOn(failure)
+	private void rollBackUnlessRuled(MethodInvocation invocation, Throwable failure) {
+		Object target = invocation.getThis();
+		Class<?> type = (target != null) ? AopUtils.getTargetClass(target) : null;
+		if (this.source.getTransactionAttribute(invocation.getMethod(),
+				type) instanceof RuleBasedTransactionAttribute rules && !rules.rollbackOn(failure)
 				&& rules.getRollbackRules().stream().allMatch((rule) -> rule.getDepth(failure) < 0)) {
 			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
 		}

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -29,6 +30,8 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.NameMatchMethodPointcut;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -55,6 +62,18 @@ class RepeatedWorkTests {
 	@BeforeAll
 	static void start() throws IOException {
 		application = new WorkApplication(WorkApplication.h2(), false).start(List.of(Charges.class, Audit.class));
+		// Spring puts an aspect without an order inside the transaction, too.
+		((Advised) application.bean(Charges.class)).addAdvisor(new DefaultPointcutAdvisor(
+				new NameMatchMethodPointcut().addMethodName("handled"), (MethodInterceptor) RepeatedWorkTests::retry));
+	}
+
+	private static Object retry(MethodInvocation invocation) throws Throwable {
+		try {
+			return ((ProxyMethodInvocation) invocation).invocableClone().proceed();
+		}
+		catch (IOException ex) {
+			return retry(invocation);
+		}
 	}
 
 	@AfterAll
@@ -63,7 +82,8 @@ class RepeatedWorkTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "checked, 3", "future, 3", "ruled, 1 2 3", "otherRule, 3", "service, 1 2 3" })
+	@CsvSource({ "checked, 3", "future, 3", "ruled, 1 2 3", "otherRule, 3", "service, 1 2 3", "handled, 1 2 3",
+			"stage, 1" })
 	void onlyTheLastAttemptOfATaskCommitsUnlessItsRulesSayOtherwise(String queue, String committed) {
 		DistributedTaskQueue<String> tasks = application.node().taskQueue(queue, String.class);
 		tasks.submit(queue);
@@ -139,6 +159,18 @@ class RepeatedWorkTests {
 		@TaskListener(queue = "otherRule", backoff = "1ms")
 		void otherRule(String work) throws IOException {
 			charge(work);
+		}
+
+		@Transactional
+		@TaskListener(queue = "handled", backoff = "1ms")
+		void handled(String work) throws IOException {
+			charge(work);
+		}
+
+		@TaskListener(queue = "stage", backoff = "1h")
+		CompletionStage<Void> stage(String work) {
+			application.write(work + " 1");
+			return CompletableFuture.completedStage(null);
 		}
 
 		@TaskListener(queue = "service", backoff = "1ms")
