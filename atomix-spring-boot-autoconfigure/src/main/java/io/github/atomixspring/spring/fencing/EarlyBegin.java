@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,10 @@ import org.springframework.transaction.TransactionSystemException;
  * A transaction that the database has seen from its fence on, and not only from the first
  * statement of the application. The database may end it as idle in between, and the
  * failure of its rollback would hide why.
+ *
+ * @param ofJpa whether the connection may belong to an entity manager
  */
-record EarlyBegin(Fence fence, Connection connection, long nanoTime) {
+record EarlyBegin(Fence fence, Connection connection, boolean ofJpa, long nanoTime) {
 
 	private static final Log logger = LogFactory.getLog(EarlyBegin.class);
 
@@ -45,7 +48,7 @@ record EarlyBegin(Fence fence, Connection connection, long nanoTime) {
 	 */
 	void explain(@Nullable Throwable failure) {
 		long millis = TimeUnit.NANOSECONDS.toMillis(Schedulers.fallback().nanoTime() - this.nanoTime);
-		if (millis < MIN_IDLE_MILLIS || !isClosed()) {
+		if (millis < MIN_IDLE_MILLIS || !isLost()) {
 			return;
 		}
 		String message = "The transaction under the " + this.fence + " has lost its connection, " + millis
@@ -56,7 +59,11 @@ record EarlyBegin(Fence fence, Connection connection, long nanoTime) {
 				: new TransactionSystemException(message);
 	}
 
-	private boolean isClosed() {
+	private boolean isLost() {
+		// Hibernate can be set to close its connection with each transaction.
+		if (this.ofJpa && !EntityManagerUse.mayHaveConnection()) {
+			return false;
+		}
 		try {
 			return this.connection.isClosed();
 		}

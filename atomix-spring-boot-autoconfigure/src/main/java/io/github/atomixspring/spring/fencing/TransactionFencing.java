@@ -112,8 +112,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		boolean empty = snapshot != null && snapshot.isTransactionEmpty();
 		transaction.begin();
 		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder) {
-			CheckedTransactions.begunEarly(status,
-					new EarlyBegin(fences.getLast(), holder.getConnection(), Schedulers.fallback().nanoTime()));
+			CheckedTransactions.begunEarly(status, new EarlyBegin(fences.getLast(), holder.getConnection(),
+					this.mayUseJpa, Schedulers.fallback().nanoTime()));
 		}
 		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
 		if (snapshot == null || !empty || !transaction.hasRows()) {

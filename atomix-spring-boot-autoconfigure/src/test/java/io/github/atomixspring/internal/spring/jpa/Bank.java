@@ -84,6 +84,11 @@ public final class Bank {
 	 */
 	public static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource, Class<?> model,
 			String schemaAction) {
+		return unit(dataSource, model, schemaAction, Map.of());
+	}
+
+	public static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource, Class<?> model,
+			String schemaAction, Map<String, String> settings) {
 		LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
 		unit.setDataSource(dataSource);
 		unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
@@ -96,6 +101,7 @@ public final class Bank {
 		if (!ClassUtils.isPresent("org.hibernate.type.format.jackson.Jackson3JsonFormatMapper", null)) {
 			unit.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new JsonFormat());
 		}
+		unit.getJpaPropertyMap().putAll(settings);
 		unit.afterPropertiesSet();
 		return unit;
 	}

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.util.List;
+import java.util.Map;
 
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -24,7 +25,6 @@ import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,9 +78,11 @@ class IdleTransactionTests {
 		}
 	}
 
-	@Test
-	void otherFailureOfALongCommitStaysAsItIs() throws Exception {
-		try (WorkApplication application = new WorkApplication(this.url, true).start(List.of());
+	@ParameterizedTest
+	@ValueSource(strings = { "DELAYED_ACQUISITION_AND_HOLD", "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION" })
+	void otherFailureOfALongCommitStaysAsItIs(String mode) throws Exception {
+		Map<String, String> settings = Map.of("hibernate.connection.handling_mode", mode);
+		try (WorkApplication application = new WorkApplication(this.url, true, settings).start(List.of());
 				Registration bound = new Fence(Fence.LOCK, "busy", 1, () -> true).bind()) {
 			assertThatExceptionOfType(DataIntegrityViolationException.class)
 				.isThrownBy(() -> new TransactionTemplate(application.manager()).executeWithoutResult((status) -> {

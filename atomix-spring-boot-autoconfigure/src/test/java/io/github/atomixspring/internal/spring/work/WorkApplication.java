@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -76,10 +77,14 @@ final class WorkApplication implements AutoCloseable {
 	private final AbstractPlatformTransactionManager manager;
 
 	WorkApplication(String url, boolean jpa) throws IOException {
+		this(url, jpa, Map.of());
+	}
+
+	WorkApplication(String url, boolean jpa, Map<String, String> hibernate) throws IOException {
 		this.pool.setJdbcUrl(url);
 		this.jdbc.execute("CREATE TABLE IF NOT EXISTS entry (label VARCHAR(100) PRIMARY KEY)");
 		this.jdbc.execute("CREATE TABLE IF NOT EXISTS price (id BIGINT PRIMARY KEY, amount BIGINT)");
-		this.unit = jpa ? Bank.unit(this.pool, WorkApplication.class, "none") : null;
+		this.unit = jpa ? Bank.unit(this.pool, WorkApplication.class, "none", hibernate) : null;
 		this.manager = jpa ? new JpaTransactionManager(this.unit.getObject())
 				: new DataSourceTransactionManager(this.pool);
 	}
