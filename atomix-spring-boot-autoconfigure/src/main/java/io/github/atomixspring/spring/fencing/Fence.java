@@ -57,10 +57,10 @@ import org.springframework.util.Assert;
  * <li>Outside of transactions, a {@code JdbcTemplate}, {@code JdbcClient} or
  * {@code SimpleJdbcInsert} is fenced if it is a bean or in a field of a bean. Under a
  * lock, each statement or batch that changes rows gets a fenced transaction of its own.
- * Under other fences, and before statements such as {@code CALL} or {@code VACUUM}, only
- * this instance's hold is checked. A {@code SELECT} counts as a read, even if it calls a
- * function that writes. A statement with options of its own, as from
- * {@code withQueryTimeout} of the {@code JdbcClient} bean, is not fenced.
+ * Under other fences, on other databases, and before statements such as {@code CALL} or
+ * {@code VACUUM}, only this instance's hold is checked. A {@code SELECT} counts as a
+ * read, even if it calls a function that writes. A statement with options of its own, as
+ * from {@code withQueryTimeout} of the {@code JdbcClient} bean, is not fenced.
  * <li>A transaction on a routing data source is fenced, but Atomix only manages the table
  * in the database that the data source uses when no routing key is set. You must create
  * and clean up the tables in its other databases yourself.

@@ -25,6 +25,8 @@ import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -43,6 +45,8 @@ import org.springframework.util.ReflectionUtils;
  * those that are beans, and those that beans keep in their fields.
  */
 final class FencedTemplates implements BeanPostProcessor {
+
+	private static final Log logger = LogFactory.getLog(FencedTemplates.class);
 
 	/** The types that are a {@code JdbcTemplate}, or have one inside. */
 	private static final List<Class<?>> TEMPLATES = List.of(JdbcOperations.class, NamedParameterJdbcOperations.class,
@@ -83,7 +87,13 @@ final class FencedTemplates implements BeanPostProcessor {
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
 		if (isTemplate(target.getClass()) || !target.getClass().getName().startsWith("org.springframework.")) {
-			visit(target, 0);
+			try {
+				visit(target, 0);
+			}
+			catch (IllegalStateException ex) {
+				// The product of a factory bean may have a field of an absent library.
+				logger.debug("The templates in the fields of the bean '" + name + "' cannot be fenced", ex);
+			}
 		}
 		return bean;
 	}

@@ -62,6 +62,10 @@ final class StatementTransactions {
 	 * Runs a statement of a connection that is in auto-commit mode.
 	 */
 	@Nullable Object run(Connection connection, Invoker statement) throws Throwable {
+		// Any other database has no row to lock, and may have no transactions at all.
+		if (FenceDialect.find(connection.getMetaData().getDatabaseProductName()).isEmpty()) {
+			return statement.invoke();
+		}
 		TransactionStatus status = ScopedValue.where(lent, connection).call(() -> this.manager.getTransaction(OWN));
 		Object result;
 		try {

@@ -18,6 +18,8 @@ package io.github.atomixspring.spring.fencing;
 
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +48,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Answers;
 
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
@@ -59,11 +64,14 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -241,6 +249,37 @@ class FencedStatementsTests {
 		}
 	}
 
+	@Test
+	void databaseThatCannotBeFencedGetsNoTransaction() throws SQLException {
+		DataSource warehouse = mock(Answers.RETURNS_DEEP_STUBS);
+		Connection connection = warehouse.getConnection();
+		given(connection.getMetaData().getDatabaseProductName()).willReturn("ClickHouse");
+		given(connection.getAutoCommit()).willReturn(true);
+		willThrow(new SQLFeatureNotSupportedException()).given(connection).setAutoCommit(false);
+		given(connection.createStatement().executeUpdate(INSERT)).willReturn(1);
+		this.context.getBean(FencedManagers.class)
+			.postProcessAfterInitialization(new JdbcTransactionManager(warehouse), "warehouse");
+		JdbcTemplate template = new JdbcTemplate(warehouse);
+		this.context.getBean(FencedTemplates.class).postProcessAfterInitialization(template, "warehouseTemplate");
+		underLock(() -> assertThat(template.update(INSERT)).isOne());
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> under(new Fence(Fence.LOCK, "lost", 1, () -> false), () -> template.update(INSERT)));
+	}
+
+	// Spring itself does not look at the fields of what a factory bean has made.
+	@Test
+	void beanMayHaveAFieldOfAnAbsentLibrary() throws ReflectiveOperationException {
+		ClassLoader loader = new OverridingClassLoader(new FilteredClassLoader(Repository.class)) {
+			@Override
+			protected boolean isEligibleForOverriding(String name) {
+				return name.equals(Product.class.getName());
+			}
+		};
+		Object product = ReflectionUtils.accessibleConstructor(loader.loadClass(Product.class.getName())).newInstance();
+		assertThat(this.context.getBean(FencedTemplates.class).postProcessAfterInitialization(product, "product"))
+			.isSameAs(product);
+	}
+
 	int notes() {
 		return this.jdbc.queryForObject("SELECT COUNT(*) FROM note", Integer.class);
 	}
@@ -259,6 +298,12 @@ class FencedStatementsTests {
 		new TransactionTemplate(this.context.getBean(JdbcTransactionManager.class),
 				new DefaultTransactionDefinition(propagation))
 			.executeWithoutResult((_) -> work.run());
+	}
+
+	static class Product {
+
+		Repository optional;
+
 	}
 
 	static class Repository {
