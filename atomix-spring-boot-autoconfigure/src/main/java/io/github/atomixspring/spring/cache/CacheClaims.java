@@ -25,8 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.CacheMap.Outcome;
@@ -122,7 +126,7 @@ final class CacheClaims {
 			BiConsumer<byte[], byte @Nullable []> onLoaded) {
 		boolean claimed = seen != null && !CacheValues.isValue(seen);
 		if (seen != null && claimed && reader.scope() == null) {
-			return CompletableFuture.completedFuture(new OpenClaim(seen, false, onLoaded));
+			return CompletableFuture.completedFuture(new OpenClaim(seen, null, onLoaded));
 		}
 		byte[] mark = newMark();
 		return this.writes
@@ -130,8 +134,30 @@ final class CacheClaims {
 			.thenApply((written) -> {
 				byte[] held = written.isDone() ? mark : written.old();
 				return (held == null || CacheValues.isValue(held)) ? null
-						: new OpenClaim(held, this.writes.isChangedSince(reader.began(), written), onLoaded);
+						: new OpenClaim(held, keeper(reader, written), onLoaded);
 			});
+	}
+
+	private @Nullable ReadScope keeper(Reader reader, Written written) {
+		return reader.keeper((moment) -> this.writes.isChangedSince(moment, written));
+	}
+
+	/**
+	 * Returns a test of what a lookup has found, which fails once somebody else has
+	 * changed the key. A claim fills an empty place, so that the test only asks the
+	 * cluster after the entry was replaced.
+	 * @param send sends a write, and waits for its outcome
+	 */
+	Predicate<byte @Nullable []> watch(byte[] key, long owner, Function<Write, Written> send) {
+		AtomicReference<byte @Nullable []> unchanged = new AtomicReference<>();
+		LongFunction<Written> look = (known) -> {
+			byte[] mark = newMark();
+			Written written = send.apply(Write.of(key, mark, missLifetime()).inPlaceOf(null).by(owner));
+			unchanged.set((written.changed() > known) ? null : written.isDone() ? mark : written.old());
+			return written;
+		};
+		long known = look.apply(Long.MAX_VALUE).latest();
+		return (seen) -> (seen != null && Arrays.equals(seen, unchanged.get())) || look.apply(known).changed() <= known;
 	}
 
 	byte[] newMark() {
@@ -220,13 +246,12 @@ final class CacheClaims {
 				}
 				byte[] present = first.old();
 				ValueWrapper value = reader.usable(this.values.decode(present));
-				boolean outdated = this.writes.isChangedSince(reader.began(), first);
+				ReadScope keeper = keeper(reader, first);
 				// Outdated loads leave a claim in place, since it vouches for what others
 				// have kept.
 				if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))
-						|| (outdated && !CacheValues.isValue(present))) {
-					LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value,
-							outdated);
+						|| (keeper != null && !CacheValues.isValue(present))) {
+					LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value, keeper);
 					if (waited) {
 						claim.release(false);
 					}
@@ -234,13 +259,9 @@ final class CacheClaims {
 				}
 				return this.writes
 					.sendAsync(Write.of(key, exclusive, CLAIM_TIME_TO_LIVE).inPlaceOf(present).by(reader.owner()))
-					.thenCompose(
-							(second) -> (second.outcome() == Outcome.MISMATCH) ? mark(key, handle, waited, reader)
-									: CompletableFuture.completedFuture(
-											second.isDone()
-													? new LockedClaim(key, handle, exclusive, null,
-															this.writes.isChangedSince(reader.began(), second))
-													: null));
+					.thenCompose((second) -> (second.outcome() == Outcome.MISMATCH) ? mark(key, handle, waited, reader)
+							: CompletableFuture.completedFuture(second.isDone()
+									? new LockedClaim(key, handle, exclusive, null, keeper(reader, second)) : null));
 			});
 	}
 
@@ -264,7 +285,7 @@ final class CacheClaims {
 	/**
 	 * A claim without a lock.
 	 */
-	private record OpenClaim(byte[] mark, boolean isOutdated,
+	private record OpenClaim(byte[] mark, @Nullable ReadScope keeper,
 			BiConsumer<byte[], byte @Nullable []> onLoaded) implements Claim<byte[]> {
 
 		@Override
@@ -293,21 +314,22 @@ final class CacheClaims {
 
 		private final @Nullable ValueWrapper present;
 
-		private final boolean outdated;
+		private final @Nullable ReadScope keeper;
 
 		private boolean released;
 
-		LockedClaim(byte[] key, LockHandle lock, byte[] mark, @Nullable ValueWrapper present, boolean outdated) {
+		LockedClaim(byte[] key, LockHandle lock, byte[] mark, @Nullable ValueWrapper present,
+				@Nullable ReadScope keeper) {
 			this.key = key;
 			this.lock = lock;
 			this.mark = mark;
 			this.present = present;
-			this.outdated = outdated;
+			this.keeper = keeper;
 		}
 
 		@Override
-		public boolean isOutdated() {
-			return this.outdated;
+		public @Nullable ReadScope keeper() {
+			return this.keeper;
 		}
 
 		@Override
@@ -359,7 +381,7 @@ final class CacheClaims {
 				// The next instance takes the claim over, and the others go on waiting. A
 				// claim without a lock lives longer, because other loads may still share
 				// it.
-				Duration lifetime = (this.outdated || CacheValues.isClaimWithoutLock(this.mark)) ? missLifetime()
+				Duration lifetime = (isOutdated() || CacheValues.isClaimWithoutLock(this.mark)) ? missLifetime()
 						: FAILED_CLAIM_TIME_TO_LIVE;
 				CacheFutures.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))
 					.exceptionally(CacheClaims.this::staysBehind);

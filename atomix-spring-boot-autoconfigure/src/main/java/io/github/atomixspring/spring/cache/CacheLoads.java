@@ -87,9 +87,10 @@ final class CacheLoads<K, E> {
 	Reader reader(K key, Predicate<@Nullable Object> fits) {
 		ReadScope scope = this.transactions.scope();
 		if (scope == null) {
-			return new Reader(null, 0, fits, List.of(), Mark.now());
+			return new Reader(null, null, 0, fits, List.of(), Mark.now());
 		}
-		return new Reader(scope, scope.hasChanged(this.store, key) ? 0 : this.transactions.owner(), fits,
+		return new Reader(scope, ReadScopes.ofTransaction(),
+				scope.hasChanged(this.store, key) ? 0 : this.transactions.owner(), fits,
 				this.fencing.guardedHolds().stream().map(Hold::token).toList(), Mark.now());
 	}
 
@@ -100,11 +101,12 @@ final class CacheLoads<K, E> {
 	Claim<E> limit(K key, Claim<E> claim, Reader reader) {
 		return (loaded) -> {
 			E entry = (reader.called().isFollowedByRollback() && !this.store.hasOnlyCopy()) ? null : loaded;
-			if (!claim.isOutdated()) {
+			ReadScope keeper = claim.keeper();
+			if (keeper == null) {
 				return claim.store(entry);
 			}
-			if (entry != null && reader.scope() != null) {
-				reader.scope().keep(this.store, keyInScope(key, reader), entry, claim);
+			if (entry != null) {
+				keeper.keep(this.store, keyInScope(key, reader), entry, claim);
 			}
 			return CompletableFuture.completedFuture(null);
 		};
@@ -115,9 +117,14 @@ final class CacheLoads<K, E> {
 	 * tenants, or its transaction has changed the key since.
 	 */
 	@Nullable ValueWrapper kept(K key, @Nullable E seen, Reader reader) {
-		E entry = (reader.scope() != null) ? reader.scope().find(this.store, keyInScope(key, reader), seen) : null;
-		return (entry != null && this.store.loadingCache() == null && this.transactions.covering(key) == null)
-				? reader.usable(this.store.decode(entry)) : null;
+		// Each miss has to ask, since a cache may leave the keys of other callers alone.
+		if (reader.scope() == null || this.store.loadingCache() != null || this.transactions.covering(key) != null) {
+			return null;
+		}
+		Object scoped = keyInScope(key, reader);
+		E entry = (reader.transaction() != null) ? reader.transaction().find(this.store, scoped, seen) : null;
+		return reader
+			.usable(this.store.decode((entry != null) ? entry : reader.scope().find(this.store, scoped, seen)));
 	}
 
 	// A lock refreshes the entities, so what was loaded before it must not be used under

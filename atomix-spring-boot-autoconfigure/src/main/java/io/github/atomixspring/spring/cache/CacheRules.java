@@ -28,6 +28,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -42,6 +43,7 @@ import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
 import io.github.atomixspring.spring.cache.CacheLoads.Waiting;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.spring.cache.CacheStore.Invocation;
 import io.github.atomixspring.spring.cache.CacheStore.PendingPut;
 import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import io.github.atomixspring.spring.cache.PendingChanges.Change;
@@ -65,7 +67,7 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
  * <li>Nothing is stored for a key that has changed since the caller's transaction or
  * {@code EntityManager} began, since the value may have been read then. That
- * {@link ReadScope} keeps such a load for itself. The caller's own changes only count if
+ * {@link ReadScope} keeps such a value for itself. The caller's own changes only count if
  * the value may come from an entity that is older.
  * <li>A put under a lost lock, leadership or task is an eviction.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
@@ -83,6 +85,8 @@ final class CacheRules<K, E> {
 
 	private static final Log logger = LogFactory.getLog(CacheRules.class);
 
+	private final Scheduler clock;
+
 	private final String name;
 
 	private final CacheStore<K, E> store;
@@ -98,13 +102,13 @@ final class CacheRules<K, E> {
 	private final NodeFencing fencing;
 
 	CacheRules(Atomix atomix, String name, CacheStore<K, E> store, CachePolicy policy) {
+		this.clock = Schedulers.of(atomix);
 		this.name = name;
 		this.store = store;
 		this.policy = policy;
 		this.fencing = CallerContext.of(atomix.session()).fencing();
-		this.transactions = new CacheTransactions<>(Schedulers.of(atomix), name, store, policy);
-		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout(),
-				this.fencing);
+		this.transactions = new CacheTransactions<>(this.clock, name, store, policy);
+		this.loads = new CacheLoads<>(this.clock, name, this.transactions, store, policy.loadTimeout(), this.fencing);
 		this.uncached = new NodeProblem(atomix, logger, Duration.ofMinutes(10));
 	}
 
@@ -116,7 +120,13 @@ final class CacheRules<K, E> {
 	 * Returns who changes the cache in a call of an annotated method.
 	 */
 	Caller caller(CacheOperationInvocationContext<?> call, boolean strict, long stamp, @Nullable Long began) {
-		return new Caller(false, strict, stamp, false, began, this.transactions.owner(call), Mark.now());
+		ReadScope scope = this.transactions.scope();
+		// A put on another thread would not wait for the commit of a transaction.
+		boolean excused = scope != null && scope.hasOwnChanges() && !CacheTransactions.isActive()
+				&& CacheOperations.isAsynchronous(call.getMethod());
+		Invocation invocation = new Invocation(Mark.now(), this.clock.nanoTime(), (excused) ? scope : null,
+				(excused) ? this.transactions.owner() : 0);
+		return new Caller(false, strict, stamp, false, began, this.transactions.owner(call), invocation);
 	}
 
 	CacheTransactions<K, E> transactions() {
@@ -257,7 +267,7 @@ final class CacheRules<K, E> {
 			change.reserve(
 					this.store.reserve(key, null, Caller.LENIENT.from(reader.began()).as(reader.owner()), pending));
 		}
-		return change.claim(this.store.watch(key));
+		return change.claim(this.store.watch(key, pending));
 	}
 
 	/**
@@ -364,8 +374,8 @@ final class CacheRules<K, E> {
 			return;
 		}
 		if (this.fencing.findLost() == null) {
-			putUnderHolds(key, value,
-					(caller.direct() ? caller.from(began(value, caller)) : caller).as(owner(key, value, caller)));
+			Long began = caller.direct() ? began(value, caller) : calledAfterOwnChanges(key, value, caller);
+			putUnderHolds(key, value, caller.from(began).as(owner(key, value, caller)));
 		}
 		// The process may also have paused between the first check and its put.
 		if (this.fencing.findLost() != null) {
@@ -378,7 +388,7 @@ final class CacheRules<K, E> {
 	 */
 	private boolean isRolledBack(Caller caller) {
 		return !this.policy.keepOnRollback() && !this.store.hasOnlyCopy() && SilentRollbacks.count() > 0
-				&& ((caller.called() != null) ? caller.called().isFollowedByRollback()
+				&& ((caller.called() != null) ? caller.called().mark().isFollowedByRollback()
 						: ReadScopes.isSilentlyRolledBack());
 	}
 
@@ -386,11 +396,25 @@ final class CacheRules<K, E> {
 		return (caller.owner() != 0) ? caller.owner() : this.transactions.owner();
 	}
 
-	// An entity may be older than the caller's own change of its key.
 	private long owner(K key, @Nullable Object value, Caller caller) {
-		ReadScope scope = this.transactions.scope();
-		return (scope != null && scope.hasChanged(this.store, key) && EntitySearch.hasEntity(value)) ? 0
-				: owner(caller);
+		return mayPredateOwnChange(this.transactions.scope(), key, value) ? 0 : owner(caller);
+	}
+
+	// An entity may be older than the caller's own change of its key.
+	private boolean mayPredateOwnChange(@Nullable ReadScope scope, K key, @Nullable Object value) {
+		return scope != null && scope.hasChanged(this.store, key) && EntitySearch.hasEntity(value);
+	}
+
+	/**
+	 * Returns when an asynchronous method was called, if only its own request has changed
+	 * the key, and otherwise null. That request goes on, so its later changes still
+	 * count.
+	 */
+	private @Nullable Long calledAfterOwnChanges(K key, @Nullable Object value, Caller caller) {
+		Invocation call = caller.called();
+		ReadScope request = (call != null) ? call.request() : null;
+		return (call != null && request != null && !mayPredateOwnChange(request, key, value)
+				&& !this.store.isChangedSince(key, request.began(), call.requestOwner())) ? call.time() : null;
 	}
 
 	/**
@@ -458,9 +482,13 @@ final class CacheRules<K, E> {
 			if (pending == null) {
 				this.transactions.changed(List.of(key));
 			}
+			long asked = (caller.called() != null) ? caller.called().time() : this.clock.nanoTime();
 			// A key that this transaction has won must not be lost to its own change.
-			this.store.put(key, entry, (last != null && last.isVisible())
+			boolean outdated = this.store.put(key, entry, (last != null && last.isVisible())
 					? new Caller(true, caller.strict(), 0, caller.manual(), null, caller.owner(), null) : caller);
+			if (outdated && entry != null) {
+				keepInRequest(key, entry, caller, asked);
+			}
 			return;
 		}
 		boolean untouched = !pending.covers(key);
@@ -484,6 +512,27 @@ final class CacheRules<K, E> {
 		// An entity stays cacheable in a direct put, and as a part of another value.
 		change.reserve(
 				(place != null && CacheTransactions.isWriting()) ? this.store.withCommittedState(value, place) : place);
+	}
+
+	/**
+	 * Lets a request read its outdated put, unless that was overtaken after it had asked.
+	 * The thread that ends an asynchronous method may serve another request.
+	 */
+	private void keepInRequest(K key, E entry, Caller caller, long asked) {
+		Reader reader = this.loads.reader(key, Reader.ANY);
+		if (reader.scope() == null || CacheTransactions.isActive() || caller.owner() != this.transactions.owner()
+				|| this.store.loadingCache() != null) {
+			return;
+		}
+		try {
+			Claim<E> claim = Waits.uninterruptibly(this.store.claim(key, null, reader));
+			if (claim != null && claim.isOutdated() && !this.store.isChangedSince(key, asked, caller.owner())) {
+				this.loads.limit(key, claim, reader).store(entry);
+			}
+		}
+		catch (AtomixException ex) {
+			this.store.tolerate(ex);
+		}
 	}
 
 	private void stored(@Nullable PendingChanges<K, E> pending, K key, @Nullable E entry,

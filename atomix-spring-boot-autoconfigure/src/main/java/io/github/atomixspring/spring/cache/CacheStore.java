@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.spring.work.SilentRollbacks.Mark;
@@ -142,11 +143,15 @@ interface CacheStore<K, E> {
 	}
 
 	/**
-	 * Returns a test that fails once this instance has heard of a change of the key.
+	 * Returns a test that fails once somebody else has changed a key of a transaction.
 	 */
-	default BooleanSupplier watch(K key) {
-		return () -> true;
-	}
+	BooleanSupplier watch(K key, PendingChanges<K, E> transaction);
+
+	/**
+	 * Returns whether a key may have changed since a moment on the clock of the node.
+	 * @param owner whose changes do not count
+	 */
+	boolean isChangedSince(K key, long moment, long owner);
 
 	/**
 	 * Claims a key for a load that lets nobody wait.
@@ -166,8 +171,10 @@ interface CacheStore<K, E> {
 	/**
 	 * Replaces the value for all instances.
 	 * @param entry the entry, or null to only remove the old one
+	 * @return whether the entry was dropped as outdated, although this store has seen no
+	 * change of the key since the caller's miss
 	 */
-	void put(K key, @Nullable E entry, Caller caller);
+	boolean put(K key, @Nullable E entry, Caller caller);
 
 	/**
 	 * Stores a value at once unless there is one, and throws if it can do neither.
@@ -253,7 +260,14 @@ interface CacheStore<K, E> {
 		 * the next change.
 		 */
 		default boolean isOutdated() {
-			return false;
+			return keeper() != null;
+		}
+
+		/**
+		 * Returns the only scope that may use the load, or null if it is not outdated.
+		 */
+		default @Nullable ReadScope keeper() {
+			return null;
 		}
 
 		/**
@@ -291,13 +305,14 @@ interface CacheStore<K, E> {
 	 * Who has missed a value.
 	 *
 	 * @param scope the oldest scope that it may read from, or null if it has none
+	 * @param transaction the scope of its transaction, or null if it has none
 	 * @param owner whose earlier changes do not outdate its load, or zero
 	 * @param fits tells whether it can use a value, which another method may have stored
 	 * @param holds the tokens of the locks that it holds in its scope
 	 * @param called when it has asked
 	 */
-	record Reader(@Nullable ReadScope scope, long owner, Predicate<@Nullable Object> fits, List<Long> holds,
-			Mark called) {
+	record Reader(@Nullable ReadScope scope, @Nullable ReadScope transaction, long owner,
+			Predicate<@Nullable Object> fits, List<Long> holds, Mark called) {
 
 		/** Lets every value fit. */
 		static final Predicate<@Nullable Object> ANY = (value) -> true;
@@ -306,10 +321,34 @@ interface CacheStore<K, E> {
 			return (this.scope != null) ? this.scope.began() : null;
 		}
 
+		/**
+		 * Returns the only scope that may use a load, or null if everybody may. What a
+		 * transaction reads from an outdated snapshot must not outlive it in its request.
+		 * @param changedSince tells whether the key has changed since a moment
+		 */
+		@Nullable ReadScope keeper(LongPredicate changedSince) {
+			if (this.scope == null || !changedSince.test(this.scope.began())) {
+				return null;
+			}
+			return (this.transaction != null && changedSince.test(this.transaction.began())) ? this.transaction
+					: this.scope;
+		}
+
 		@Nullable ValueWrapper usable(@Nullable ValueWrapper value) {
 			return (value != null && this.fits.test(value.get())) ? value : null;
 		}
 
+	}
+
+	/**
+	 * The call of an annotated method.
+	 *
+	 * @param time when it was made, by the clock of the node
+	 * @param request the scope whose earlier changes do not cancel the put of an
+	 * asynchronous method, or null
+	 * @param requestOwner the owner of those changes
+	 */
+	record Invocation(Mark mark, long time, @Nullable ReadScope request, long requestOwner) {
 	}
 
 	/**
@@ -323,10 +362,10 @@ interface CacheStore<K, E> {
 	 * @param began since when its value may have been read, by the clock of the node, or
 	 * null if that does not matter
 	 * @param owner whose earlier changes do not cancel a put, or zero
-	 * @param called when the annotated method was called, or null
+	 * @param called the call of the annotated method, or null
 	 */
 	record Caller(boolean direct, boolean strict, long since, boolean manual, @Nullable Long began, long owner,
-			@Nullable Mark called) {
+			@Nullable Invocation called) {
 
 		/** A direct call that succeeds in an outage. */
 		static final Caller LENIENT = new Caller(true, false, 0, true, null, 0, null);

@@ -135,8 +135,9 @@ final class CacheTransactions<K, E> {
 	}
 
 	/**
-	 * Returns what tells the changes of this thread from all others in the cluster. To a
-	 * suspended transaction, they are those of somebody else.
+	 * Returns what tells the changes of this thread's request, or else of this thread,
+	 * from all others in the cluster. To a suspended transaction, they are those of
+	 * somebody else.
 	 */
 	long owner() {
 		return owner(ReadScopes.suspendedTransactions());
@@ -151,8 +152,11 @@ final class CacheTransactions<K, E> {
 				: owner();
 	}
 
+	// An asynchronous request moves between threads, which serve others meanwhile.
 	private long owner(long variant) {
-		return (this.salt + 2 * (Thread.currentThread().threadId() * 0x9E3779B97F4A7C15L + variant)) | 1;
+		ReadScope scope = scope();
+		long caller = (scope != null && scope.request() != 0) ? -scope.request() : Thread.currentThread().threadId();
+		return (this.salt + 2 * (caller * 0x9E3779B97F4A7C15L + variant)) | 1;
 	}
 
 	/**
@@ -161,7 +165,11 @@ final class CacheTransactions<K, E> {
 	 */
 	void changed(@Nullable Collection<K> keys) {
 		ReadScope scope = scope();
-		if (scope != null && EntityManagerUse.mayHaveEntities()) {
+		if (scope == null) {
+			return;
+		}
+		scope.noteOwnChange();
+		if (EntityManagerUse.mayHaveEntities()) {
 			((keys != null) ? keys : Collections.singleton(null)).forEach((key) -> scope.changed(this.store, key));
 		}
 	}

@@ -42,6 +42,7 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.cache.Evictions.Key;
 import io.github.atomixspring.spring.cache.PendingChanges.Change;
 import io.github.atomixspring.spring.cache.PendingChanges.Limits;
+import io.github.atomixspring.spring.cache.RecentMisses.Miss;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -248,8 +249,13 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	@Override
-	public BooleanSupplier watch(Object key) {
+	public BooleanSupplier watch(Object key, PendingChanges<Object, ValueWrapper> transaction) {
 		return watch(key, stamp());
+	}
+
+	@Override
+	public boolean isChangedSince(Object key, long moment, long owner) {
+		return !this.entries.isUnchangedExceptBy(owner, key, this.evictions.stampOf(moment), null);
 	}
 
 	private BooleanSupplier watch(Object key, long since) {
@@ -264,13 +270,12 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	private Claim<ValueWrapper> claimFor(Reader reader, Object key, boolean lookAgain) {
 		long now = stamp();
-		boolean outdated = reader.scope() != null
-				&& !this.entries.isUnchangedExceptBy(reader.owner(), key, backdate(now, reader.began()), null);
-		return new LocalClaim(this, key, now, (lookAgain) ? read(key) : null, outdated);
+		ReadScope keeper = reader.keeper((moment) -> isChangedSince(key, moment, reader.owner()));
+		return new LocalClaim(this, key, now, (lookAgain) ? read(key) : null, keeper);
 	}
 
 	Claim<ValueWrapper> claimSince(Object key, long since) {
-		return new LocalClaim(this, key, since, null, false);
+		return new LocalClaim(this, key, since, null, null);
 	}
 
 	@Override
@@ -282,7 +287,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	void missed(Object key) {
-		this.misses.add(key, loadStamp());
+		this.misses.add(key, new Miss(stamp(), loadStamp()));
 	}
 
 	/**
@@ -291,10 +296,10 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	 * this value.
 	 */
 	@Override
-	public void put(Object key, @Nullable ValueWrapper entry, Caller caller) {
+	public boolean put(Object key, @Nullable ValueWrapper entry, Caller caller) {
 		this.runningPuts.put(key, Objects.requireNonNull(entry));
 		try {
-			replace(key, entry.get(), caller);
+			return replace(key, entry.get(), caller);
 		}
 		finally {
 			this.runningPuts.remove(key, entry);
@@ -329,18 +334,21 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		return present;
 	}
 
-	private void replace(Object key, @Nullable Object value, Caller caller) {
-		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
+	private boolean replace(Object key, @Nullable Object value, Caller caller) {
+		Miss missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (caller.direct()) ? fingerprint(value, missed != null) : null;
 		long since = this.entries.makeWay(key, since(caller, missed), fingerprint, caller.owner());
-		if (send(Collections.singletonMap(key, fingerprint), caller.strict())) {
-			this.entries.store(key, value, since, fingerprint);
+		if (!send(Collections.singletonMap(key, fingerprint), caller.strict())) {
+			return false;
 		}
+		this.entries.store(key, value, since, fingerprint);
+		return !this.entries.isUnchangedExceptBy(0, key, since, fingerprint)
+				&& (missed == null || this.entries.isUnchangedExceptBy(caller.owner(), key, missed.stamp(), null));
 	}
 
-	private long since(Caller caller, @Nullable Long missed) {
-		return backdate((caller.direct()) ? Objects.requireNonNullElse(missed, stamp()) : caller.since(),
-				caller.began());
+	private long since(Caller caller, @Nullable Miss missed) {
+		long asked = (caller.direct()) ? stamp() : caller.since();
+		return backdate((missed != null) ? missed.readSince() : asked, caller.began());
 	}
 
 	private @Nullable UUID fingerprint(@Nullable Object value, boolean missed) {
@@ -354,7 +362,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	@Override
 	public PendingPut<ValueWrapper> reserve(Object key, @Nullable ValueWrapper entry, Caller caller,
 			PendingChanges<Object, ValueWrapper> transaction) {
-		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
+		Miss missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (missed != null && entry != null) ? fingerprint(entry.get(), true) : null;
 		hold(transaction, key);
 		this.entries.reserve(key, since(caller, missed), fingerprint, transaction,
@@ -543,7 +551,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	private record LocalClaim(LocalStore cache, Object key, long since, @Nullable ValueWrapper present,
-			boolean isOutdated) implements Claim<ValueWrapper> {
+			@Nullable ReadScope keeper) implements Claim<ValueWrapper> {
 
 		@Override
 		public CompletableFuture<?> store(@Nullable ValueWrapper entry) {

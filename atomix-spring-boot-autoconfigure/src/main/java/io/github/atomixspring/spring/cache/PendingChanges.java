@@ -112,7 +112,8 @@ final class PendingChanges<K, E> {
 	 */
 	@Nullable E entry(K key) {
 		Change<E> change = this.changes.get(key);
-		return (change != null && change.current.getAsBoolean()) ? change.entry() : null;
+		E entry = (change != null) ? change.entry() : null;
+		return (change != null && entry != null && change.current.getAsBoolean()) ? entry : null;
 	}
 
 	boolean isCleared() {
@@ -330,7 +331,8 @@ final class PendingChanges<K, E> {
 		}
 
 		@Nullable CompletableFuture<ValueWrapper> runningLoad() {
-			return this.current.getAsBoolean() ? this.load : null;
+			CompletableFuture<ValueWrapper> running = this.load;
+			return (running != null && this.current.getAsBoolean()) ? running : null;
 		}
 
 		@Nullable E entry() {

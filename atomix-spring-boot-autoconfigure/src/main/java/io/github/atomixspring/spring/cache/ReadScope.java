@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,11 @@ final class ReadScope implements Serializable {
 
 	private static final int MAX_WEIGHT = 16_000_000;
 
+	private static final AtomicLong requests = new AtomicLong();
+
 	private final long began;
+
+	private final long request;
 
 	/** The least recently used first. A future may add one on another thread. */
 	private final transient SequencedMap<Key, Kept> values = new LinkedHashMap<>(16, 0.75f, true);
@@ -47,8 +52,23 @@ final class ReadScope implements Serializable {
 
 	private transient long weight;
 
-	ReadScope(long began) {
+	private transient volatile boolean hasOwnChanges;
+
+	/**
+	 * Creates a scope.
+	 * @param request whether it is an {@code EntityManager} that no transaction has
+	 * opened
+	 */
+	ReadScope(long began, boolean request) {
 		this.began = began;
+		this.request = (request) ? requests.incrementAndGet() : 0;
+	}
+
+	/**
+	 * Returns the number of its request, or zero if it ends with a transaction.
+	 */
+	long request() {
+		return this.request;
 	}
 
 	long began() {
@@ -75,6 +95,14 @@ final class ReadScope implements Serializable {
 	synchronized <E> @Nullable E find(CacheStore<?, E> cache, Object key, @Nullable E seen) {
 		Kept kept = this.values.isEmpty() ? null : this.values.get(new Key(cache, key));
 		return (kept != null && ((Claim<E>) kept.claim()).holds(seen)) ? (E) kept.entry().get() : null;
+	}
+
+	void noteOwnChange() {
+		this.hasOwnChanges = true;
+	}
+
+	boolean hasOwnChanges() {
+		return this.hasOwnChanges;
 	}
 
 	/**

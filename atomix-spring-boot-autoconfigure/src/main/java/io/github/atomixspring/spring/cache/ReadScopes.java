@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -57,6 +58,8 @@ public final class ReadScopes implements BeanPostProcessor {
 
 	/** How many transactions of a thread are suspended, which Spring does not tell. */
 	private static final ThreadLocal<@Nullable Integer> suspended = new ThreadLocal<>();
+
+	private final List<Transactions> managers = new CopyOnWriteArrayList<>();
 
 	private volatile @Nullable Scheduler clock;
 
@@ -99,6 +102,10 @@ public final class ReadScopes implements BeanPostProcessor {
 		return mayExist() ? earlier(Transactions.scope(), (JPA) ? EntityManagers.oldest() : null) : null;
 	}
 
+	static @Nullable ReadScope ofTransaction() {
+		return mayExist() ? Transactions.scope() : null;
+	}
+
 	static int suspendedTransactions() {
 		return Objects.requireNonNullElse(suspended.get(), 0);
 	}
@@ -131,9 +138,16 @@ public final class ReadScopes implements BeanPostProcessor {
 			if (manager != null) {
 				// The application may have given it a list that cannot be changed.
 				List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
-				all.add(new Transactions(scopes));
+				Transactions listener = new Transactions(scopes);
+				all.add(listener);
+				scopes.managers.add(listener);
 				manager.setTransactionExecutionListeners(all);
 			}
+		}
+
+		static boolean isBeginningOrOpen(ReadScopes scopes) {
+			return TransactionSynchronizationManager.isSynchronizationActive()
+					|| scopes.managers.stream().anyMatch((manager) -> manager.beginning.get() != null);
 		}
 
 		static @Nullable ReadScope scope() {
@@ -175,10 +189,12 @@ public final class ReadScopes implements BeanPostProcessor {
 
 			private final ReadScope scope;
 
+			private boolean committing;
+
 			private boolean silentlyRolledBack;
 
 			Began(long time) {
-				this.scope = new ReadScope(time);
+				this.scope = new ReadScope(time, false);
 			}
 
 			@Override
@@ -195,8 +211,17 @@ public final class ReadScopes implements BeanPostProcessor {
 			}
 
 			@Override
+			public void beforeCommit(boolean readOnly) {
+				this.committing = true;
+			}
+
+			// A caller knows of an ordinary rollback, so its result may be cached.
+			@Override
 			public void beforeCompletion() {
-				this.silentlyRolledBack = SilentRollbacks.isImminent();
+				this.silentlyRolledBack = this.committing && SilentRollbacks.isImminent();
+				if (this.silentlyRolledBack) {
+					SilentRollbacks.note();
+				}
 			}
 
 		}
@@ -216,7 +241,7 @@ public final class ReadScopes implements BeanPostProcessor {
 				unit.setEntityManagerInitializer((manager) -> {
 					Long now = scopes.now();
 					if (now != null) {
-						manager.setProperty(OPENED, new ReadScope(now));
+						manager.setProperty(OPENED, new ReadScope(now, !Transactions.isBeginningOrOpen(scopes)));
 					}
 					if (own != null) {
 						own.accept(manager);

@@ -33,15 +33,15 @@ final class RecentMisses {
 	 * Stamps by the hash codes of keys, so that threads retain no objects of the
 	 * application.
 	 */
-	private final ThreadLocal<@Nullable Map<Integer, Long>> stamps = new ThreadLocal<>();
+	private final ThreadLocal<@Nullable Map<Integer, Miss>> stamps = new ThreadLocal<>();
 
-	void add(Object key, long stamp) {
-		Map<Integer, Long> misses = this.stamps.get();
+	void add(Object key, Miss miss) {
+		Map<Integer, Miss> misses = this.stamps.get();
 		if (misses == null) {
 			misses = new LinkedHashMap<>();
 			this.stamps.set(misses);
 		}
-		misses.put(key.hashCode(), stamp);
+		misses.put(key.hashCode(), miss);
 		if (misses.size() > MAX_MISSES) {
 			misses.remove(misses.keySet().iterator().next());
 		}
@@ -50,15 +50,23 @@ final class RecentMisses {
 	/**
 	 * Forgets a miss of this thread.
 	 * @param key the key, or null for all
-	 * @return the stamp of the miss, or null if there was none
+	 * @return the miss, or null if there was none
 	 */
-	@Nullable Long remove(@Nullable Object key) {
-		Map<Integer, Long> misses = this.stamps.get();
-		Long stamp = (misses != null && key != null) ? misses.remove(key.hashCode()) : null;
+	@Nullable Miss remove(@Nullable Object key) {
+		Map<Integer, Miss> misses = this.stamps.get();
+		Miss miss = (misses != null && key != null) ? misses.remove(key.hashCode()) : null;
 		if (misses == null || key == null || misses.isEmpty()) {
 			this.stamps.remove();
 		}
-		return stamp;
+		return miss;
+	}
+
+	/**
+	 * The stamps of a miss.
+	 *
+	 * @param readSince the stamp from which the thread's scope may have read the value
+	 */
+	record Miss(long stamp, long readSince) {
 	}
 
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -247,11 +248,39 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public void put(Key key, byte @Nullable [] entry, Caller caller) {
-		if (accepts(key, this.onlyCopy)) {
-			change(key, caller, this.onlyCopy && entry != null, () -> settle(key,
-					entry != null && putUnlessChanged(key, entry, began(caller), caller.owner()), caller.owner()));
+	public BooleanSupplier watch(Key key, PendingChanges<Key, byte[]> transaction) {
+		Predicate<byte @Nullable []> unchanged = ifAvailable(key,
+				() -> this.claims.watch(key.bytes(), transaction.id(), (write) -> send(write, false)), (seen) -> false);
+		return () -> ifAvailable(key, () -> unchanged.test(read(key)), false);
+	}
+
+	@Override
+	public boolean isChangedSince(Key key, long moment, long owner) {
+		// No entry equals a new mark, so this write only gets an answer.
+		Write question = Write.of(key.bytes(), null, null).inPlaceOf(this.claims.newMark()).by(owner);
+		return ifAvailable(key, () -> this.writes.isChangedSince(moment, send(question, false)), true);
+	}
+
+	private <T> T ifAvailable(Key key, Supplier<T> question, T otherwise) {
+		try {
+			requireAnswers(key.bytes());
+			return key.isOversized() ? otherwise : question.get();
 		}
+		catch (AtomixException ex) {
+			if (!bypass(ex)) {
+				throw ex;
+			}
+			return otherwise;
+		}
+	}
+
+	@Override
+	public boolean put(Key key, byte @Nullable [] entry, Caller caller) {
+		return accepts(key, this.onlyCopy) && change(key, caller, this.onlyCopy && entry != null, () -> {
+			Written written = (entry != null) ? putUnlessChanged(key, entry, began(caller), caller.owner()) : null;
+			settle(key, written != null && count(written), caller.owner());
+			return written != null && written.outcome() == Outcome.CHANGED;
+		});
 	}
 
 	// The only copy of a value was not read anywhere else, and must not be dropped.
@@ -259,7 +288,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		return (this.onlyCopy) ? null : caller.began();
 	}
 
-	private boolean putUnlessChanged(Key key, byte[] entry, @Nullable Long began, long owner) {
+	private Written putUnlessChanged(Key key, byte[] entry, @Nullable Long began, long owner) {
 		Write put = Write.of(key.bytes(), entry, this.timeToLive).asChangeOf(owner);
 		Written written = send((began != null) ? put.unlessChangedAfter(this.writes.knownAt(began)) : put,
 				this.onlyCopy);
@@ -269,7 +298,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 				&& (Arrays.equals(written.old(), entry) || !this.writes.isChangedSince(began, written))) {
 			written = send(put.unlessChangedAfter(written.latest()), false);
 		}
-		return count(written);
+		return written;
 	}
 
 	private boolean count(Written put) {

@@ -198,12 +198,16 @@ class CacheRulesTests {
 		assertThat(IntStream.range(0, 3000).filter((key) -> one.cached(key) == null).count()).isZero();
 	}
 
-	@Test
-	void transactionDoesNotKeepALocalValueThatAnotherHasEvicted() {
-		CachingInstance one = start(Kind.LOCAL);
+	@ParameterizedTest
+	@EnumSource
+	void transactionKeepsItsOwnLoadUntilAnotherEvictsIt(Kind kind) {
+		CachingInstance one = start(kind);
 		rollBack(() -> {
 			one.cache().clear();
 			one.prices().get("tea", () -> 1);
+			assertThat(elsewhere(() -> one.prices().get("tea", () -> 0)).join()).isZero();
+			elsewhere(() -> one.cache().evictIfPresent("milk")).join();
+			assertThat(one.prices().get("tea", () -> 2)).isOne();
 			elsewhere(() -> one.cache().evictIfPresent("tea")).join();
 			assertThat(one.prices().get("tea", () -> 2)).isEqualTo(2);
 		});

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.work.AfterCommit;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.OneMember;
 import jakarta.persistence.Entity;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
@@ -56,6 +58,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
@@ -241,8 +244,7 @@ class OutdatedReadsTests {
 	@EnumSource
 	void requestIsNotOutdatedByItsOwnChanges(Kind kind) {
 		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Transactions.class)) {
-			TransactionTemplate transaction = new TransactionTemplate(
-					one.context().getBean(PlatformTransactionManager.class));
+			TransactionTemplate transaction = transaction(one);
 			within(one, () -> {
 				CompletableFuture.runAsync(() -> one.cache().evict("foreign")).join();
 				transaction.executeWithoutResult((status) -> one.prices().clear());
@@ -292,6 +294,158 @@ class OutdatedReadsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void loadOfAnOutdatedTransactionDoesNotOutliveIt(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Transactions.class)) {
+			within(one, () -> {
+				transaction(one).executeWithoutResult((status) -> {
+					CompletableFuture.runAsync(one.cache()::clear).join();
+					one.prices().get("tea", () -> OLD);
+					one.prices().once("milk", () -> OLD);
+					assertThat(one.prices().get("tea", () -> 0)).isEqualTo(OLD);
+					assertThat(one.prices().once("milk", () -> 0)).isEqualTo(OLD);
+				});
+				// These transactions have begun after the change, and only the request
+				// before it.
+				for (int price : List.of(200, 300)) {
+					transaction(one).executeWithoutResult((status) -> {
+						assertThat(one.prices().get("tea", () -> price)).isEqualTo(200);
+						assertThat(one.prices().once("milk", () -> price)).isEqualTo(200);
+					});
+				}
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void changeOfAnotherCallerOnTheSameThreadOutdatesARequest(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class)) {
+			EntityManagerFactory factory = one.context().getBean(EntityManagerFactory.class);
+			within(one, () -> {
+				// An asynchronous request leaves its thread to others, and may come back.
+				Object request = TransactionSynchronizationManager.unbindResource(factory);
+				within(one, () -> one.prices().evict("tea"));
+				one.prices().evict("milk");
+				TransactionSynchronizationManager.bindResource(factory, request);
+				one.prices().get("tea", () -> OLD);
+				one.prices().put("milk", () -> OLD);
+			});
+			assertThat(Stream.of("tea", "milk").map(one::cached)).containsOnlyNulls();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void putIsNotCanceledByTheJpaTransactionOfItsMethod(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, JpaTransactions.class)) {
+			one.prices().put("tea", () -> transaction(one).execute((status) -> {
+				one.prices().evict("tea");
+				AfterCommit.defer(one.prices()::clear);
+				return 1;
+			}));
+			assertThat(one.cached("tea")).isOne();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void outdatedPutIsKeptForItsRequestUnlessItWasOvertaken(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class)) {
+			within(one, () -> {
+				CompletableFuture.runAsync(one.cache()::clear).join();
+				one.prices().put("tea", () -> 1);
+				assertThat(one.cached("milk")).isNull();
+				one.cache().put("milk", 2);
+				one.prices().put("rice", () -> {
+					CompletableFuture.runAsync(() -> one.cache().evict("rice")).join();
+					return OLD;
+				});
+				assertThat(Stream.of("tea", "milk", "rice").map(one::cached)).containsExactly(1, 2, null);
+				CompletableFuture.runAsync(() -> {
+					assertThat(one.cached("tea")).isNull();
+					one.cache().evict("tea");
+				}).join();
+				assertThat(one.cached("tea")).isNull();
+			});
+		}
+	}
+
+	@Test
+	void localPutIsNotKeptIfItsKeyWasEvictedAfterItsMiss() {
+		try (CachingInstance one = start(cluster.node(), Kind.LOCAL, Unit.class)) {
+			within(one, () -> {
+				assertThat(one.cached("tea")).isNull();
+				CompletableFuture.runAsync(one.cache()::clear).join();
+				one.cache().put("tea", OLD);
+				assertThat(one.cached("tea")).isNull();
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void asynchronousPutIsOnlyCanceledByLaterChangesOfItsRequest(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Reloads.class)) {
+			Reloads reloads = one.context().getBean(Reloads.class);
+			CompletableFuture<Integer> result = new CompletableFuture<>();
+			within(one, () -> {
+				one.prices().clear();
+				CompletableFuture.runAsync(() -> one.cache().evict("foreign")).join();
+				one.prices().evict("foreign");
+				reloads.reactive("reactive").block();
+				List.of("future", "foreign", "later").forEach((key) -> reloads.future(key, result));
+				one.prices().evict("later");
+			});
+			result.complete(1);
+			assertThat(Stream.of("reactive", "future", "foreign", "later").map(one::cached)).containsExactly(1, 1, null,
+					null);
+		}
+	}
+
+	@Test
+	void loadOfATenantIsNotKeptForTheRestOfItsRequest() {
+		try (CachingInstance one = start(cluster.node(), Kind.LOCAL, Unit.class, Tenants.class)) {
+			within(one, () -> {
+				CompletableFuture.runAsync(one.cache()::clear).join();
+				TenantSetup.as("north", () -> one.prices().get("tea", () -> OLD));
+				assertThat(one.prices().get("tea", () -> 1)).isOne();
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void loadsDoNotMultiplyOnceTheChangesOfOtherKeysAreForgotten(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Transactions.class)) {
+			within(one, () -> {
+				for (int batch = 0; batch < 25; batch++) {
+					IntStream keys = IntStream.range(batch * 1000, batch * 1000 + 1000);
+					CompletableFuture.runAsync(() -> changeCheaply(one, keys)).join();
+				}
+				one.prices().get("milk", () -> 1);
+				one.prices().put("tea", () -> 1);
+				assertThat(Stream.of("tea", "milk").map((key) -> one.prices().get(key, () -> 2))).containsOnly(1);
+			});
+			assertThat(Stream.of("tea", "milk").map(one::cached)).containsOnlyNulls();
+		}
+	}
+
+	// Neither way waits for the cluster after each key.
+	private static void changeCheaply(CachingInstance one, IntStream keys) {
+		if (one.cache() instanceof AtomixCache shared) {
+			keys.mapToObj((key) -> shared.getNativeCache().async().remove(Integer.toString(key).getBytes()))
+				.toList()
+				.forEach(CompletableFuture::join);
+			return;
+		}
+		transaction(one).executeWithoutResult((status) -> {
+			keys.forEach(one.cache()::evict);
+			status.setRollbackOnly();
+		});
+	}
+
 	@Test
 	void evictionsOfOtherKeysCancelNothing() {
 		AtomicLong clock = new AtomicLong();
@@ -307,11 +461,14 @@ class OutdatedReadsTests {
 				Stream.concat(Stream.of(beans), Stream.of(Reactive.class)).toArray(Class<?>[]::new));
 	}
 
+	private static TransactionTemplate transaction(CachingInstance one) {
+		return new TransactionTemplate(one.context().getBean(PlatformTransactionManager.class));
+	}
+
 	private static void within(CachingInstance one, Runnable work) {
 		EntityManagerFactory factory = one.context().getBeanProvider(EntityManagerFactory.class).getIfAvailable();
 		if (factory == null) {
-			new TransactionTemplate(one.context().getBean(PlatformTransactionManager.class))
-				.executeWithoutResult((status) -> work.run());
+			transaction(one).executeWithoutResult((status) -> work.run());
 			return;
 		}
 		try (EntityManager entities = factory.createEntityManager()) {
@@ -329,6 +486,24 @@ class OutdatedReadsTests {
 		@Bean
 		JdbcTransactionManager transactionManager() {
 			return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+		}
+
+	}
+
+	static class JpaTransactions {
+
+		@Bean
+		JpaTransactionManager transactionManager(EntityManagerFactory factory) {
+			return new JpaTransactionManager(factory);
+		}
+
+	}
+
+	static class Tenants {
+
+		@Bean
+		CacheManager cacheManager() {
+			return TenantSetup.KEYS_IN_ONE_OBJECT.createManager();
 		}
 
 	}
@@ -371,6 +546,16 @@ class OutdatedReadsTests {
 		@Caching(evict = @CacheEvict(key = "#p0", beforeInvocation = true), put = @CachePut(key = "#p0"))
 		CompletableFuture<Integer> later(String key, CompletableFuture<Integer> result) {
 			return result;
+		}
+
+		@CachePut(key = "#p0")
+		CompletableFuture<Integer> future(String key, CompletableFuture<Integer> result) {
+			return result;
+		}
+
+		@CachePut
+		Mono<Integer> reactive(String key) {
+			return Mono.just(1).delayElement(Duration.ofMillis(1));
 		}
 
 	}

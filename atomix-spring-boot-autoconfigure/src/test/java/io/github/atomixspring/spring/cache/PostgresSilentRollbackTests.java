@@ -24,8 +24,14 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.spring.work.AfterCommit;
 import io.github.atomixspring.internal.spring.work.SilentRollbacks;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.TaskInfo;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.messaging.TaskQueueOptions;
+import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import io.github.atomixspring.spring.testing.OneMember;
@@ -36,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.annotation.Bean;
@@ -89,7 +96,7 @@ class PostgresSilentRollbackTests {
 					new TransactionAwareCacheDecorator(one.cache()).put("held back", 1);
 					JdbcTemplate jdbc = new JdbcTemplate(database);
 					jdbc.execute("SAVEPOINT attempt");
-					assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> jdbc.execute("SELECT 1 / 0"));
+					assertThatExceptionOfType(DataAccessException.class).isThrownBy(PostgresSilentRollbackTests::fail);
 					if (undone) {
 						jdbc.execute("ROLLBACK TO attempt");
 					}
@@ -106,6 +113,44 @@ class PostgresSilentRollbackTests {
 				}
 			}
 		}
+	}
+
+	@Test
+	void putOffCallIsDropped() {
+		DistributedTaskQueue<String> queue = cluster.node().taskQueue("mails", TaskQueueOptions.of(Codecs.strings()));
+		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database));
+		transaction.executeWithoutResult((status) -> {
+			queue.submit("rolled back", TaskOptions.now().afterCommit());
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(PostgresSilentRollbackTests::fail);
+		});
+		transaction.executeWithoutResult((status) -> queue.submit("committed", TaskOptions.now().afterCommit()));
+		// The operations of a queue keep their order, so this waits for the earlier ones.
+		queue.statistics();
+		assertThat(cluster.node().taskQueueAdmin().tasks("mails", TaskState.PENDING, 0, 10).join())
+			.extracting(TaskInfo::payload)
+			.containsExactly("committed");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void methodThatKnowsOfItsRollbackIsCached(Kind kind) {
+		try (CachingInstance one = CachingInstance.start(cluster.node(), kind, kind + ":known", List.of(),
+				Jdbc.class)) {
+			TransactionTemplate transaction = new TransactionTemplate(
+					one.context().getBean(PlatformTransactionManager.class));
+			Supplier<Integer> work = () -> {
+				assertThatExceptionOfType(DataAccessException.class)
+					.isThrownBy(() -> transaction.executeWithoutResult((status) -> fail()));
+				return 1;
+			};
+			one.prices().put("put", work);
+			one.prices().get("load", work);
+			assertThat(Stream.of("put", "load").map(one::cached)).containsOnly(1);
+		}
+	}
+
+	private static void fail() {
+		new JdbcTemplate(database).execute("SELECT 1 / 0");
 	}
 
 	@Test

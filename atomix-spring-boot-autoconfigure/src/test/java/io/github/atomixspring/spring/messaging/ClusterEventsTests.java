@@ -33,6 +33,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.messaging.DistributedTopic;
+import io.github.atomixspring.primitive.OverloadedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -384,6 +385,7 @@ class ClusterEventsTests {
 	void eventThatIsRefusedAfterTheCommitIsSentAgain() {
 		AsyncDistributedTopic<Object> async = mock();
 		given(async.publish(any())).willReturn(CompletableFuture.failedFuture(new UnavailableException("Paused", null)))
+			.willReturn(CompletableFuture.failedFuture(new OverloadedException("Too many calls")))
 			.willReturn(CompletableFuture.completedFuture(null));
 		DistributedTopic<Object> topic = mock();
 		given(topic.async()).willReturn(async);
@@ -394,7 +396,7 @@ class ClusterEventsTests {
 			context.getBean(TransactionTemplate.class)
 				.executeWithoutResult((status) -> events
 					.onApplicationEvent(new PayloadApplicationEvent<>(context, new Announcement("a"))));
-			then(async).should(timeout(10_000).times(2)).publish(any());
+			then(async).should(timeout(10_000).times(3)).publish(any());
 		});
 	}
 

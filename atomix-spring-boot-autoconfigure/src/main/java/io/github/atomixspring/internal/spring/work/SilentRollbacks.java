@@ -61,15 +61,18 @@ public final class SilentRollbacks {
 	 * trip.
 	 */
 	public static boolean isImminent() {
-		boolean failed = POSSIBLE && Connections.hasFailed();
-		if (failed) {
-			last.put(Thread.currentThread(), count.incrementAndGet());
-		}
-		return failed;
+		return POSSIBLE && Connections.hasFailed();
 	}
 
 	/**
-	 * Returns how many have been noticed on all threads.
+	 * Notes one for the {@linkplain Mark marks} of the calling thread.
+	 */
+	public static void note() {
+		last.put(Thread.currentThread(), count.incrementAndGet());
+	}
+
+	/**
+	 * Returns how many have been noted on all threads.
 	 */
 	public static long count() {
 		return count.get();
