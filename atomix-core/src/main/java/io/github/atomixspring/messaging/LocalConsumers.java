@@ -87,15 +87,14 @@ final class LocalConsumers {
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
 			Consumer<Delivery> receiver) {
-		return add(command, this.operations::apply, executor, receiver);
+		return add(command, ConsumerLimits.NONE, executor, receiver);
 	}
 
 	/**
-	 * Adds a consumer that has its own way to submit its registration.
+	 * Adds a consumer with limits for the whole cluster.
 	 */
-	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command,
-			Function<DeliveryMessages.Consume, CompletableFuture<Result>> register, Executor executor,
-			Consumer<Delivery> receiver) {
+	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, ConsumerLimits limits,
+			Executor executor, Consumer<Delivery> receiver) {
 		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {
@@ -103,7 +102,7 @@ final class LocalConsumers {
 			}
 			long number = this.nextNumber++;
 			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
-					register, executor, receiver);
+					limits, this.operations, executor, receiver);
 			this.localConsumers.put(number, localConsumer);
 			return Futures.registered(localConsumer.open(), () -> remove(localConsumer));
 		});

@@ -58,6 +58,12 @@ public interface Task<T> {
 	@Nullable String orderingKey();
 
 	/**
+	 * Returns the {@linkplain DistributedTaskQueue#group group} of the task, or null if
+	 * it has none.
+	 */
+	@Nullable String group();
+
+	/**
 	 * Returns the payload of the task.
 	 * @return what was submitted
 	 */

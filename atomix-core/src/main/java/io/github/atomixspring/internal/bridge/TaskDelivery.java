@@ -129,6 +129,14 @@ public interface TaskDelivery {
 			return 0;
 		}
 
+		/**
+		 * Returns how many tasks of a group may run in the cluster, or zero for any
+		 * number.
+		 */
+		default int groupConcurrency() {
+			return 0;
+		}
+
 	}
 
 }

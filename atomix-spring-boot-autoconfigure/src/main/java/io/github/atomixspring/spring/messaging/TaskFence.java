@@ -52,7 +52,8 @@ final class TaskFence implements ReleasableHold {
 		String name = setup.queue() + "/" + ((key != null) ? TaskNames.quote(key) : this.task.id());
 		TaskLimits limits = setup.limits();
 		// Other tasks run side by side anyway, and keep the speed of the cache.
-		boolean exclusive = key != null || limits.clusterConcurrency() == 1 || limits.records() != null;
+		boolean exclusive = key != null || limits.clusterConcurrency() == 1 || limits.groupConcurrency() == 1
+				|| limits.records() != null;
 		return new Grant(Fence.TASK, name, this.task.fencingToken(), this, setup.context().fenced(), exclusive,
 				guard());
 	}

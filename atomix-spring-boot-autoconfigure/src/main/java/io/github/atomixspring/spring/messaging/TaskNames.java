@@ -34,8 +34,10 @@ final class TaskNames {
 	static String of(Task<?> task) {
 		String key = task.key();
 		String orderingKey = task.orderingKey();
+		String group = task.group();
 		return "task " + task.id() + ((key != null) ? " with the key " + quote(key) : "")
-				+ ((orderingKey != null) ? " of the ordering key " + quote(orderingKey) : "");
+				+ ((orderingKey != null) ? " of the ordering key " + quote(orderingKey) : "")
+				+ ((group != null) ? " in the group " + quote(group) : "");
 	}
 
 	/**
