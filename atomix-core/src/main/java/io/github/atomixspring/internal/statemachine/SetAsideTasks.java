@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * within a group.
  * <li>A task that gets past its blocker earns two more turns, the first for the same
  * blocker. So the tasks run as fast as their blocker allows.
+ * <li>Once in each interval, it lets the next group go first, or a group whose blocker is
+ * gone would keep all consumers to itself.
  * </ul>
  */
 final class SetAsideTasks {
@@ -44,6 +46,9 @@ final class SetAsideTasks {
 
 	/** When the turns are renewed, or zero if none was ever used. */
 	private long renewal;
+
+	/** The group that got past its blocker, and has let another one go first. */
+	private @Nullable String interrupted;
 
 	/** The task whose attempt the current command has ended. Null between commands. */
 	private @Nullable QueuedTask attempted;
@@ -91,13 +96,37 @@ final class SetAsideTasks {
 		if (!hasTurn(now) || (other != null && (previous == null || previous.blocker() != 0))) {
 			return other;
 		}
+		boolean newInterval = now >= this.renewal;
 		renewTurns(now);
 		this.usedTurns++;
-		return this.groups.nextSetAside(previous);
+		return (previous != null) ? after(previous, newInterval) : next();
+	}
+
+	private QueuedTask after(QueuedTask previous, boolean newInterval) {
+		// Groups that share a blocker, such as one rate limit, still take turns.
+		QueuedGroup next = this.groups.nextWithSetAside();
+		QueuedTask task = next.firstSetAside(previous.blocker());
+		if (task != null) {
+			return task;
+		}
+		QueuedGroup own = this.groups.withSetAside(previous.group());
+		task = (own != null) ? own.firstSetAside(previous.blocker()) : null;
+		if (own != null && task != null && newInterval) {
+			this.interrupted = own.name();
+			return next.nextSetAside();
+		}
+		return (task != null) ? task : next.nextSetAside();
+	}
+
+	private QueuedTask next() {
+		QueuedGroup group = (this.interrupted != null) ? this.groups.withSetAside(this.interrupted) : null;
+		this.interrupted = null;
+		return ((group != null) ? group : this.groups.nextWithSetAside()).nextSetAside();
 	}
 
 	@Nullable Turns capture() {
-		return (this.renewal != 0) ? new Turns(this.usedTurns, this.renewal, this.groups.ungrouped().lastBlocker())
+		return (this.renewal != 0)
+				? new Turns(this.usedTurns, this.renewal, this.groups.ungrouped().lastBlocker(), this.interrupted)
 				: null;
 	}
 
@@ -105,6 +134,7 @@ final class SetAsideTasks {
 		if (turns != null) {
 			this.usedTurns = turns.used();
 			this.renewal = turns.renewal();
+			this.interrupted = turns.interrupted();
 			this.groups.ungrouped().lastBlocker(turns.lastBlocker());
 		}
 	}

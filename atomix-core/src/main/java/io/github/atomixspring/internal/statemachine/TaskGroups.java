@@ -224,21 +224,18 @@ final class TaskGroups {
 	}
 
 	/**
-	 * Returns the task that is set aside and whose turn it is, if there is such a turn.
-	 * @param previous a task whose blocker comes first, or null
+	 * Returns the group that has the next turn for a task that is set aside.
 	 */
-	QueuedTask nextSetAside(@Nullable QueuedTask previous) {
-		QueuedGroup next = this.setAsideTurns.getFirst();
-		QueuedTask task = null;
-		if (previous != null) {
-			// Groups that share a blocker, such as one rate limit, still take turns.
-			task = next.firstSetAside(previous.blocker());
-			QueuedGroup own = find(previous.group());
-			if (task == null && own != null && this.setAsideTurns.contains(own)) {
-				task = own.firstSetAside(previous.blocker());
-			}
-		}
-		return (task != null) ? task : next.nextSetAside();
+	QueuedGroup nextWithSetAside() {
+		return this.setAsideTurns.getFirst();
+	}
+
+	/**
+	 * Returns a group, or null unless it is open and has a task that is set aside.
+	 */
+	@Nullable QueuedGroup withSetAside(@Nullable String name) {
+		QueuedGroup group = find(name);
+		return this.setAsideTurns.contains(group) ? group : null;
 	}
 
 	/**

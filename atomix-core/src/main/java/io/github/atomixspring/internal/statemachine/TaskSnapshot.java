@@ -235,7 +235,7 @@ final class TaskSnapshot {
 	/**
 	 * The state of {@link SetAsideTasks} without its tasks.
 	 */
-	record Turns(int used, long renewal, int lastBlocker) {
+	record Turns(int used, long renewal, int lastBlocker, @OmitIfNull @Nullable String interrupted) {
 	}
 
 	/**

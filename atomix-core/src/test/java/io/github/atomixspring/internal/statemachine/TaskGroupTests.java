@@ -143,11 +143,37 @@ class TaskGroupTests {
 		forward(calls(20, (i) -> call((i < 18) ? "noisy" : "quiet", null)));
 		consume(1, 0);
 		for (int i = 0; i < 20; i++) {
-			send(new TaskMessages.SetAside(QUEUE, next().assignment().token(), 50, 0, 7, false));
+			setAside(next(), 50, 7);
 		}
 		this.log.tick(100);
 		this.log.restart();
 		assertThat(work()).hasSize(20).startsWith("noisy", "quiet", "noisy", "quiet");
+	}
+
+	@Test
+	void groupThatGetsPastItsBlockerLetsOthersTryInEachInterval() {
+		List<String> groups = List.of("free", "a", "b");
+		forward(calls(12, (i) -> call((i < 10) ? "free" : groups.get(i - 9), null)));
+		consume(1, 0);
+		for (int i = 0; i < 12; i++) {
+			Assigned task = next();
+			setAside(task, 50, 1 + groups.indexOf(groupOf(task)));
+		}
+		this.log.tick(100);
+		List<String> tried = new ArrayList<>();
+		for (int i = 0; i < 7; i++) {
+			Assigned task = next();
+			tried.add(groupOf(task));
+			this.log.restart();
+			if (groupOf(task).equals("free")) {
+				this.log.elapse(10);
+				complete(task);
+			}
+			else {
+				setAside(task, 60_000, 1 + groups.indexOf(groupOf(task)));
+			}
+		}
+		assertThat(tried).containsExactly("free", "free", "a", "free", "free", "b", "free");
 	}
 
 	@Test
@@ -416,6 +442,10 @@ class TaskGroupTests {
 
 	private void complete(Assigned task) {
 		send(new TaskMessages.Settle(QUEUE, task.assignment().token(), true));
+	}
+
+	private void setAside(Assigned task, long delay, int blocker) {
+		send(new TaskMessages.SetAside(QUEUE, task.assignment().token(), delay, 0, blocker, false));
 	}
 
 	private void kill(Assigned task) {
