@@ -45,6 +45,10 @@ public record UniqueKey(List<String> columns) {
 	private static final String RESOLVE = "SELECT N.NSPNAME, C.RELNAME FROM PG_CATALOG.PG_CLASS C"
 			+ " JOIN PG_CATALOG.PG_NAMESPACE N ON N.OID = C.RELNAMESPACE WHERE C.OID = TO_REGCLASS(?)";
 
+	private static final String KEYS = "SELECT UPPER(STRING_AGG(PG_GET_INDEXDEF(I.INDEXRELID, N, TRUE), ','))"
+			+ " FROM PG_CATALOG.PG_INDEX I, GENERATE_SERIES(1, I.INDNKEYATTS) N WHERE I.INDRELID = TO_REGCLASS(?)"
+			+ " AND I.INDISUNIQUE AND I.INDISVALID AND I.INDPRED IS NULL GROUP BY I.INDEXRELID";
+
 	public static UniqueKey of(String... columns) {
 		return new UniqueKey(List.of(columns));
 	}
@@ -58,9 +62,11 @@ public record UniqueKey(List<String> columns) {
 	 * @throws MissingKeyException if it lacks the key
 	 */
 	public void check(Connection connection, SqlDialect dialect, String table) throws SQLException {
-		Location location = locate(new StatementRunner(connection, dialect), table);
+		StatementRunner runner = new StatementRunner(connection, dialect);
+		Location location = locate(runner, table);
 		DatabaseMetaData metadata = connection.getMetaData();
-		if (location != null && isTable(metadata, location) && !exists(metadata, location)) {
+		if (location != null && isTable(metadata, location) && !exists(metadata, location)
+				&& !existsWithPayload(runner, table)) {
 			// A synonym cannot be altered.
 			boolean same = table.substring(table.lastIndexOf('.') + 1).equalsIgnoreCase(location.name());
 			throw new MissingKeyException((same) ? table : location.schemaOrCatalog() + "." + location.name(),
@@ -122,6 +128,13 @@ public record UniqueKey(List<String> columns) {
 			}
 		}
 		return indexes.containsValue(Set.copyOf(this.columns));
+	}
+
+	// The driver of PostgreSQL lists the columns after INCLUDE as a part of the key.
+	private boolean existsWithPayload(StatementRunner runner, String table) throws SQLException {
+		return runner.dialect() == SqlDialect.POSTGRESQL && runner
+			.execute(KEYS, TIMEOUT_SECONDS, List.of(table), (row) -> Set.copyOf(List.of(row.getString(1).split(","))))
+			.contains(Set.copyOf(this.columns));
 	}
 
 	private static boolean isEmpty(@Nullable String text) {

@@ -69,6 +69,10 @@ class UniqueKeyTests {
 				"CREATE TABLE PARTS (" + COLUMNS + ", PRIMARY KEY (NAME, PIECE)) PARTITION BY HASH (NAME)");
 		assertRefusedUntilRepaired("PARTLY");
 		check("PARTS");
+		execute("CREATE TABLE COVERED (" + COLUMNS + ", PRIMARY KEY (NAME, PIECE) INCLUDE (ID))",
+				"CREATE TABLE COMPUTED (" + COLUMNS + ")", "CREATE UNIQUE INDEX ON COMPUTED (NAME, PIECE, (ID + 1))");
+		check("COVERED");
+		assertRefusedUntilRepaired("COMPUTED");
 		execute("CREATE TABLE OTHER.LATER (" + COLUMNS + ")", "SET search_path = public, other");
 		assertRefusedUntilRepaired("LATER");
 		checkAsReader(url.replace("user=postgres", "user=reader"), "CREATE USER reader", "reader");
