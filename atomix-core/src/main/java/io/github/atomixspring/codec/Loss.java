@@ -19,6 +19,7 @@ package io.github.atomixspring.codec;
 import java.io.File;
 import java.lang.reflect.Modifier;
 import java.security.CodeSource;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,7 +30,6 @@ import io.github.atomixspring.internal.support.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.databind.JavaType;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
@@ -162,10 +162,29 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 					+ String.join("', '", hidden) + "'", "Make that field optional, or annotate it with @Stored", ex)
 				.in(ownerOf(ex));
 		}
-		JavaType type = (ex instanceof InvalidDefinitionException invalid) ? invalid.getType() : null;
+		Class<?> type = uncreatable(ex);
 		String reason = at(path(ex.getPath())) + " could not be read again (" + reason(ex) + ")";
-		Loss loss = new Loss(reason, (type != null) ? remedyFor(type.getRawClass()) : CHANGED, ex);
-		return (type == null || ClassUtil.isJDKClass(type.getRawClass())) ? loss.in(ownerOf(ex)) : loss;
+		Loss loss = new Loss(reason, (type != null) ? remedyFor(type) : CHANGED, ex);
+		return (type == null || ClassUtil.isJDKClass(type)) ? loss.in(ownerOf(ex)) : loss;
+	}
+
+	/**
+	 * Returns the class of which Jackson could not create an instance, if that has
+	 * failed.
+	 */
+	private static @Nullable Class<?> uncreatable(JacksonException ex) {
+		return switch (ex) {
+			case InvalidDefinitionException invalid when invalid.getType() != null -> invalid.getType().getRawClass();
+			case MismatchedInputException input when input.getTargetType() != null
+					&& isOwnContainer(input.getTargetType()) ->
+				input.getTargetType();
+			default -> null;
+		};
+	}
+
+	private static boolean isOwnContainer(Class<?> type) {
+		return (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+				&& !ClassUtil.isJDKClass(type);
 	}
 
 	/**
@@ -188,6 +207,11 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 		}
 		if (ClassUtil.isNonStaticInnerClass(type)) {
 			return "Make " + name + " a static class";
+		}
+		if (isOwnContainer(type)) {
+			return "Jackson creates a collection or a map empty, and then fills it. Declare a List, a Set or a Map in"
+					+ " place of " + name
+					+ ", or let that class only have its elements in a field, and be no collection or map itself";
 		}
 		return "Give " + name + " a constructor without parameters, or one with a parameter for each field (compiled"
 				+ " with -parameters), or annotate a constructor with @JsonCreator";

@@ -21,6 +21,7 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.time.format.DateTimeFormatter;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -39,6 +40,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonCreator.Mode;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
@@ -195,6 +198,13 @@ class ReadBackTests {
 		label.upper = "A";
 		Codec<Label> cache = codec(Label.class).forCaches();
 		assertThat(cache.decode(cache.encode(label)).text).isEqualTo("a");
+	}
+
+	@Test
+	void listThatOnlyWrapsAnotherIsRefusedWithARemedyThatWorks() {
+		Lines lines = new Lines(List.of("a"));
+		assertRefused(codec(Lines.class), lines, "Declare a List", Lines.class.getName());
+		assertThat(StoredValues.readBack(new Invoice(lines)).lines()).containsExactly("a");
 	}
 
 	@Test
@@ -414,6 +424,33 @@ class ReadBackTests {
 
 		public List<String> getTags() {
 			return (this.tags != null) ? this.tags : List.of();
+		}
+
+	}
+
+	record Invoice(List<String> lines) {
+	}
+
+	/**
+	 * Like a Kotlin class that is a list by delegation.
+	 */
+	static class Lines extends AbstractList<String> {
+
+		private final List<String> lines;
+
+		@JsonCreator(mode = Mode.PROPERTIES)
+		Lines(List<String> lines) {
+			this.lines = lines;
+		}
+
+		@Override
+		public String get(int index) {
+			return this.lines.get(index);
+		}
+
+		@Override
+		public int size() {
+			return this.lines.size();
 		}
 
 	}

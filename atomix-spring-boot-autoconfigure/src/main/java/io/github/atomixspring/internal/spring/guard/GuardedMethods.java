@@ -133,8 +133,10 @@ public final class GuardedMethods<A extends Annotation> {
 	private GuardedMethod<A> guard(Method method, A annotation) {
 		GuardedMethod<A> guarded = new GuardedMethod<>(method, annotation, this.otherwise.apply(annotation),
 				this.permitType);
-		if (guarded.otherwise() != Otherwise.SKIP || !KotlinDetector.isKotlinType(method.getDeclaringClass())
-				|| method.getReturnType().isPrimitive() || Nullness.forMethodReturnType(method) != Nullness.NON_NULL) {
+		// No other return type would help a final method, which ProxyReach refuses.
+		if (guarded.otherwise() != Otherwise.SKIP || Modifier.isFinal(method.getModifiers())
+				|| !KotlinDetector.isKotlinType(method.getDeclaringClass()) || method.getReturnType().isPrimitive()
+				|| Nullness.forMethodReturnType(method) != Nullness.NON_NULL) {
 			return guarded;
 		}
 		Class<?> declared = new MethodParameter(method, -1).getParameterType();

@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
@@ -52,8 +53,10 @@ final class ProxyReach {
 	static void checkMethod(GuardedMethod<?> guarded, Class<?> type, boolean inherited) {
 		Method method = guarded.method();
 		if (isHidden(method) || Modifier.isFinal(method.getModifiers())) {
-			throw noEffect(guarded, "a private, static or final method cannot be intercepted",
-					"Make the method an overridable instance method that is not private, or move the annotation");
+			throw noEffect(guarded, "a private, static or final method cannot be intercepted", (!guarded
+				.isOnMethod() && KotlinDetector.isKotlinType(method.getDeclaringClass()))
+						? "Make the function or the property 'open' or 'private', or move the annotation to the functions"
+						: "Make the method an overridable instance method that is not private, or move the annotation");
 		}
 		if (inherited && !ProxyMethods.isOverridable(method, type)) {
 			throw noEffect(guarded,

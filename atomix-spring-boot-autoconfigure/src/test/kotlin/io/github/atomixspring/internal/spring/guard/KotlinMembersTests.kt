@@ -48,6 +48,13 @@ class KotlinMembersTests {
 		assertThat(guarded(WithProperties::class.java)).containsExactly("sync/0")
 	}
 
+	@Test
+	fun finalPropertyOfAnAnnotatedClassIsRefusedWithARemedyThatWorks() {
+		val refusal = assertThrows<InvalidAnnotationException> { guarded(WithFinalProperty::class.java) }
+		assertThat(refusal.action).contains("'open'", "'private'")
+		assertThat(guarded(WithPrivateProperty::class.java)).containsExactly("sync/0")
+	}
+
 	open class Generated {
 
 		@LeaderOnly
@@ -73,6 +80,16 @@ class KotlinMembersTests {
 
 		open fun sync() {
 		}
+
+	}
+
+	@LeaderOnly
+	open class WithFinalProperty(val name: String)
+
+	@LeaderOnly
+	open class WithPrivateProperty(private val name: String) {
+
+		open fun sync(): String? = name
 
 	}
 
