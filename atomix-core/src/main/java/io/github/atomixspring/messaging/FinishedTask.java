@@ -32,17 +32,28 @@ import org.jspecify.annotations.Nullable;
  * @param id the {@linkplain Task#id() id} of the task
  * @param key its key, or null
  * @param outcome how it has ended
- * @param attempts how often it was delivered, since an operator last retried it as a dead
- * task
+ * @param attempts how often it was delivered in all. Below feature level 10, a retry by
+ * an operator starts the count again
  * @param submittedAt when it reached its queue, or null if that was below feature level 9
  * @param startedAt when the attempt that completed or dropped it was delivered, or null
  * @param finishedAt when it was completed, canceled, replaced or deleted
  * @param instance the instance that did so. For a call that went through the outbox, that
  * is the one that forwarded it
+ * @param group its {@linkplain DistributedTaskQueue#group group}, or null
+ * @param operatorRetries how often an operator has retried it as a dead task, from
+ * feature level 10 on
  * @since 0.1.0
  */
 public record FinishedTask(long id, @Nullable String key, Outcome outcome, int attempts, @Nullable Instant submittedAt,
-		@Nullable Instant startedAt, Instant finishedAt, String instance) {
+		@Nullable Instant startedAt, Instant finishedAt, String instance, @Nullable String group, int operatorRetries) {
+
+	/**
+	 * Describes a task without a group, which no operator has retried.
+	 */
+	public FinishedTask(long id, @Nullable String key, Outcome outcome, int attempts, @Nullable Instant submittedAt,
+			@Nullable Instant startedAt, Instant finishedAt, String instance) {
+		this(id, key, outcome, attempts, submittedAt, startedAt, finishedAt, instance, null, 0);
+	}
 
 	/**
 	 * How a task has ended. A dead task has not ended, since it can be retried.
@@ -55,7 +66,7 @@ public record FinishedTask(long id, @Nullable String key, Outcome outcome, int a
 		COMPLETED,
 
 		/**
-		 * It was canceled by its key.
+		 * It was canceled by its key, or with all tasks of its ordering key or group.
 		 */
 		CANCELED,
 

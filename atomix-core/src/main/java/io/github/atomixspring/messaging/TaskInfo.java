@@ -29,13 +29,23 @@ import org.jspecify.annotations.Nullable;
  * @param payload the first 1,000 bytes of its content as text, or in hexadecimal digits
  * after {@code 0x} if they are not text
  * @param size the number of bytes in its content
- * @param attempts how often it has been delivered
+ * @param attempts how often it has been delivered, since an operator last retried it as a
+ * dead task
  * @param dueAt when it is due, or null if it is not delayed
  * @param failure its last recorded failure, or null
+ * @param group its {@linkplain DistributedTaskQueue#group group}, or null
  * @since 0.1.0
  */
 public record TaskInfo(long id, @Nullable String key, String payload, int size, int attempts, @Nullable Instant dueAt,
-		@Nullable Failure failure) {
+		@Nullable Failure failure, @Nullable String group) {
+
+	/**
+	 * Describes a task without a group.
+	 */
+	public TaskInfo(long id, @Nullable String key, String payload, int size, int attempts, @Nullable Instant dueAt,
+			@Nullable Failure failure) {
+		this(id, key, payload, size, attempts, dueAt, failure, null);
+	}
 
 	/**
 	 * Why a task has failed.

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * Lets operators look into the task queues of the cluster, and retry or delete tasks. It
  * needs neither the classes of the tasks nor the options of the queues. A queue that does
  * not exist is treated as an empty one.
+ * <p>
+ * The methods for {@linkplain DistributedTaskQueue#group groups} need feature level 10.
+ * For them, the tasks without a group are the group whose name is empty.
  *
  * @since 0.1.0
  */
@@ -166,5 +170,45 @@ public interface TaskQueueAdmin {
 	 * They come in the order in which they were submitted.
 	 */
 	CompletableFuture<List<TaskDetails>> retrying(String queue, int offset, int limit);
+
+	/**
+	 * Describes the largest groups of a queue, and up to as many other ones that are
+	 * paused. It looks at each task of the queue.
+	 * @param limit how many of the largest to list, from 1 to 100
+	 * @return the groups, with the most tasks first
+	 */
+	CompletableFuture<List<TaskGroupStatus>> groups(String queue, int limit);
+
+	/**
+	 * Like {@link #groups}, for one group.
+	 * @return empty if the group has neither tasks nor a pause
+	 */
+	CompletableFuture<Optional<TaskGroupStatus>> group(String queue, String group);
+
+	/**
+	 * Stops the delivery of a group's tasks in the whole cluster, until
+	 * {@link #resumeGroup} is called. Running tasks go on, and tasks can still be
+	 * submitted.
+	 */
+	CompletableFuture<Void> pauseGroup(String queue, String group);
+
+	/**
+	 * Pauses a group for a time. It never shortens a pause that the group has.
+	 * @param duration a positive duration
+	 */
+	CompletableFuture<Void> pauseGroup(String queue, String group, Duration duration);
+
+	/**
+	 * Ends the pause of a group.
+	 * @return whether it had one
+	 */
+	CompletableFuture<Boolean> resumeGroup(String queue, String group);
+
+	/**
+	 * Cancels the pending, delayed and dead tasks of a group. Running ones go on, but are
+	 * not repeated. Tasks that still wait in the outbox are not affected.
+	 * @return how many tasks were removed
+	 */
+	CompletableFuture<Long> emptyGroup(String queue, String group);
 
 }

@@ -16,12 +16,14 @@
 
 package io.github.atomixspring.internal.bridge;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Lets an operator act on the tasks that a question has named, and on no others, whatever
- * happens before the answer. The {@code TaskQueueAdmin} of a node implements this.
+ * happens before the answer, and tells why a queue is full. The {@code TaskQueueAdmin} of
+ * a node implements this.
  */
 public interface TaskSurveys {
 
@@ -54,6 +56,21 @@ public interface TaskSurveys {
 	 * consumer or a newer task
 	 */
 	CompletableFuture<OptionalLong> forgetSurveyed(String queue, long mark, long count);
+
+	/**
+	 * Says why a queue refuses some or all tasks, if it does.
+	 */
+	CompletableFuture<Optional<Shortage>> shortage(String queue);
+
+	/**
+	 * A lack of room in a queue.
+	 *
+	 * @param cause names the key or group that fills it, or is empty
+	 * @param description has that, the numbers and the remedies
+	 */
+	record Shortage(String cause, String description) {
+
+	}
 
 	/**
 	 * The tasks of a queue at one moment.

@@ -38,7 +38,7 @@ final class ApplicationWarnings {
 	 * Returns the warnings. What is not known is one too, or else a slow answer would
 	 * turn the banner green.
 	 */
-	static List<String> of(Part<JobPage> jobs, Part<Inventory> inventory) {
+	static List<String> of(Part<JobPage> jobs, Part<Inventory> inventory, List<String> fullQueues) {
 		List<String> warnings = new ArrayList<>();
 		if (jobs.value() != null) {
 			warnings.addAll(PROBLEMS.ofJobs(jobs.value()));
@@ -53,6 +53,11 @@ final class ApplicationWarnings {
 		else {
 			warnings.add("The state of tasks and locks is not known: " + inventory.problem());
 		}
+		// Viewers who may not see tasks must not learn a key or a group here.
+		fullQueues.stream()
+			.limit(PROBLEMS.maxNamed())
+			.forEach((queue) -> warnings.add("Task queue '" + queue
+					+ "' is too full, and refuses tasks. Its groups and the log say what fills it"));
 		return warnings;
 	}
 

@@ -51,7 +51,8 @@ import org.springframework.context.annotation.Import;
  * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state and
  * those that are being retried, with their keys, their ordering keys, their failures and
  * the first 1,000 bytes of their payloads. It also finds a task by its exact key or its
- * ID.
+ * ID. <em>Groups</em> lists the 20 largest groups and as many paused ones, with the age
+ * of the oldest task, and finds any other by its exact name.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.
@@ -114,6 +115,8 @@ import org.springframework.context.annotation.Import;
  * <li>A task queue has dead tasks: Fix the cause, and retry or delete them.
  * <li>A task queue has waiting tasks, but no listener: Start an instance with a
  * {@code @TaskListener} for it, or forget the queue under <em>Tasks</em>.
+ * <li>A task queue refuses tasks: Follow the advice in the log, or empty the group that
+ * fills it.
  * <li>A paused task queue has due tasks: Resume it when you are ready.
  * <li>One instance has the only copy of the data: Start another instance, or turn on
  * persistence. A single instance with persistence is healthy. A single instance without a
@@ -146,6 +149,10 @@ import org.springframework.context.annotation.Import;
  * of a queue that the question has counted, and that have been dead ever since.
  * <li>{@code pause-queue}, {@code resume-queue}: Pause or resume a task queue in the
  * whole cluster.
+ * <li>{@code pause-group}, {@code resume-group}: Pause a group of tasks, also for a time,
+ * or resume it.
+ * <li>{@code empty-group}: Cancel all tasks of a group that are not running, including
+ * those that have arrived since the question.
  * <li>{@code forget-queue}: Remove a queue that has no listener, with all its tasks. This
  * is refused if it has got a listener or a task since the question.
  * <li>{@code release-lock}: Release a lock by force. This is refused if the lock has

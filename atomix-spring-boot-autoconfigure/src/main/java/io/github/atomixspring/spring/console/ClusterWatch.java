@@ -74,10 +74,14 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private final SharedQuery<String, JobPage> jobs;
 
+	private final Supplier<List<String>> fullQueues;
+
 	private @Nullable EventLoop loop;
 
-	ClusterWatch(Atomix atomix, @Nullable String application, Supplier<@Nullable ClusterJobs> jobs) {
+	ClusterWatch(Atomix atomix, @Nullable String application, Supplier<@Nullable ClusterJobs> jobs,
+			Supplier<List<String>> fullQueues) {
 		this.atomix = atomix;
+		this.fullQueues = fullQueues;
 		this.application = application;
 		this.scheduler = Schedulers.of(atomix);
 		this.jobs = new SharedQuery<>(this.scheduler, TIMEOUT, (filter) -> find(jobs.get(), filter));
@@ -126,7 +130,7 @@ final class ClusterWatch implements SmartLifecycle {
 		Session session = this.atomix.session();
 		RegistryStatus registry = node.registry();
 		PersistenceStatus persistence = node.persistence();
-		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join());
+		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join(), this.fullQueues.get());
 		ClusterVerdict consensus = ClusterVerdict.of(own, report, session.state(), registry, persistence,
 				ProblemRegister.all(this.atomix, own, registry, persistence), warnings);
 		if (own == null) {

@@ -41,7 +41,8 @@ import org.springframework.util.StringUtils;
 final class Console {
 
 	private static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
-			"jobs.js", "tasks.js", "primitives.js", "cluster.js", "panels.js", "pointer.js", "format.js", "dom.js");
+			"jobs.js", "tasks.js", "groups.js", "primitives.js", "cluster.js", "panels.js", "pointer.js", "format.js",
+			"dom.js");
 
 	private static final Map<String, String> MEDIA_TYPES = Map.of("html", "text/html", "css", "text/css", "svg",
 			"image/svg+xml", "js", "text/javascript");
@@ -86,7 +87,11 @@ final class Console {
 				case "state" -> ConsoleResponse.json(
 						this.watch.view(arguments.optional("filter", ""), arguments.offset(), this.operations != null));
 				case "history" -> ConsoleResponse.json(this.details.history(arguments.required("job")));
-				case "tasks" -> ConsoleResponse.json(this.details.tasks(taskSelection(arguments)));
+				// Groups share the path of tasks, so that one rule hides both from
+				// viewers.
+				case "tasks" -> ConsoleResponse.json(arguments.optional("state", "").equals("groups")
+						? this.details.groups(arguments.required("queue"), arguments.optional("group", ""))
+						: this.details.tasks(taskSelection(arguments)));
 				case "survey" -> ConsoleResponse.json(this.details.survey(arguments.required("queue")));
 				default -> file(name);
 			};
@@ -102,7 +107,7 @@ final class Console {
 	private static TaskSelection taskSelection(ConsoleArguments arguments) {
 		String state = arguments.optional("state", "dead").toUpperCase(Locale.ROOT);
 		Assert.isTrue(state.matches("PENDING|DELAYED|RUNNING|DEAD|RETRYING"),
-				"'state' must be pending, delayed, running, dead or retrying");
+				"'state' must be pending, delayed, running, dead, retrying or groups");
 		return new TaskSelection(arguments.required("queue"),
 				state.equals("RETRYING") ? null : TaskState.valueOf(state), arguments.offset(),
 				arguments.unchecked("key"));

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.console;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.spring.messaging.TaskQueueMonitor;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -37,8 +38,10 @@ class ConsoleConfiguration {
 	private static final String MANAGEMENT_PORT_TYPE = "org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType";
 
 	@Bean
-	ClusterWatch atomixConsoleWatch(Atomix atomix, ObjectProvider<ClusterJobs> jobs, Environment environment) {
-		return new ClusterWatch(atomix, environment.getProperty("spring.application.name"), jobs::getIfAvailable);
+	ClusterWatch atomixConsoleWatch(Atomix atomix, ObjectProvider<ClusterJobs> jobs,
+			ObjectProvider<TaskQueueMonitor> monitors, Environment environment) {
+		return new ClusterWatch(atomix, environment.getProperty("spring.application.name"), jobs::getIfAvailable,
+				() -> monitors.stream().flatMap((monitor) -> monitor.fullQueues().keySet().stream()).toList());
 	}
 
 	@Bean

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.spring.Outages;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.UnknownQueueException;
+import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -107,6 +108,11 @@ final class ConsoleOperations {
 			case "pause-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::pause, "was paused");
 			case "resume-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::resume, "was resumed");
 			case "forget-queue" -> forgetQueue(arguments);
+			case "pause-group" -> pauseGroup(arguments);
+			case "resume-group" -> group(arguments, this.atomix.taskQueueAdmin()::resumeGroup,
+					(wasPaused) -> wasPaused ? "was resumed" : "was not paused");
+			case "empty-group" -> group(arguments, this.atomix.taskQueueAdmin()::emptyGroup,
+					(tasks) -> "was emptied. Canceled tasks: " + tasks);
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
@@ -198,6 +204,27 @@ final class ConsoleOperations {
 		long tasks = await(surveys().forgetSurveyed(queue, mark, count)).orElseThrow(() -> new IllegalStateException(
 				"Task queue '" + queue + "' has got a listener or a new task meanwhile: nothing was done"));
 		return "Task queue '" + queue + "' was removed with its tasks: " + tasks;
+	}
+
+	private String pauseGroup(ConsoleArguments arguments) {
+		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
+		if (arguments.optional("minutes", "").isEmpty()) {
+			return group(arguments, admin::pauseGroup, (done) -> "was paused");
+		}
+		long minutes = arguments.number("minutes");
+		Assert.isTrue(minutes > 0 && minutes < 1_000_000_000, "'minutes' must be positive, and have at most 9 digits");
+		return group(arguments, (queue, group) -> admin.pauseGroup(queue, group, Duration.ofMinutes(minutes)),
+				(done) -> "was paused for " + minutes + " min");
+	}
+
+	private <T> String group(ConsoleArguments arguments, BiFunction<String, String, CompletableFuture<T>> operation,
+			Function<T, String> done) {
+		// An empty name stands for the tasks without a group, and a missing one must not.
+		Assert.notNull(arguments.unchecked("group"), "'group' is missing");
+		String group = arguments.optional("group", "");
+		String queue = existingQueue(arguments);
+		return (group.isEmpty() ? "The default group" : "Group '" + group + "'") + " of queue '" + queue + "' "
+				+ done.apply(await(operation.apply(queue, group)));
 	}
 
 	private String existingQueue(ConsoleArguments arguments) {

@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
+import io.github.atomixspring.messaging.TaskGroupStatus;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.console.ClusterView.Part;
@@ -47,8 +48,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Reads what the page only shows on request: the history of a job, the tasks of a queue,
- * and their numbers for a question.
+ * Reads what the page only shows on request: the history of a job, the tasks and groups
+ * of a queue, and their numbers for a question.
  */
 final class DetailQueries {
 
@@ -70,12 +71,16 @@ final class DetailQueries {
 
 	private final SharedQuery<TaskSelection, Tasks> tasks;
 
+	private final SharedQuery<GroupSelection, List<TaskGroupStatus>> groups;
+
 	DetailQueries(Atomix atomix, Supplier<@Nullable ClusterJobs> jobs) {
 		this.atomix = atomix;
 		Scheduler scheduler = Schedulers.of(atomix);
 		this.histories = new SharedQuery<>(scheduler, TIMEOUT, (job) -> readHistory(jobs.get(), job));
 		this.tasks = new SharedQuery<>(scheduler, TIMEOUT,
 				(selection) -> readTasks(atomix.taskQueueAdmin(), selection));
+		this.groups = new SharedQuery<>(scheduler, TIMEOUT,
+				(selection) -> readGroups(atomix.taskQueueAdmin(), selection));
 	}
 
 	Part<History> history(String job) {
@@ -90,6 +95,14 @@ final class DetailQueries {
 		}
 		return checked(selection.queue(), this.tasks.ask(selection).join(),
 				(found) -> found.tasks().isEmpty() && found.finished().isEmpty());
+	}
+
+	/**
+	 * Returns the largest groups of a queue.
+	 * @param only the one group to return instead, unless it is blank
+	 */
+	Part<List<TaskGroupStatus>> groups(String queue, String only) {
+		return checked(queue, this.groups.ask(new GroupSelection(queue, only)).join(), List::isEmpty);
 	}
 
 	// It is not shared, since a question must name the tasks that are there now.
@@ -121,6 +134,7 @@ final class DetailQueries {
 	void forgetAnswers() {
 		this.histories.forgetAnswers();
 		this.tasks.forgetAnswers();
+		this.groups.forgetAnswers();
 	}
 
 	private static String strip(String pasted) {
@@ -133,6 +147,16 @@ final class DetailQueries {
 		Map<Instant, List<Instant>> gaps = new LinkedHashMap<>();
 		runs.stream().filter((run) -> run.ticks() > 1).forEach((gap) -> gaps.put(gap.planned(), jobs.ticks(job, gap)));
 		return new History(runs, gaps, jobs.stackTraces(job), jobs.argumentJson(job).orElse(null));
+	}
+
+	private static List<TaskGroupStatus> readGroups(TaskQueueAdmin admin, GroupSelection selection) {
+		if (strip(selection.only()).isEmpty()) {
+			return admin.groups(selection.queue(), ClusterView.PAGE_SIZE).join();
+		}
+		return Stream.of(selection.only(), strip(selection.only()))
+			.distinct()
+			.flatMap((group) -> admin.group(selection.queue(), group).join().stream())
+			.toList();
 	}
 
 	private static Tasks readTasks(TaskQueueAdmin admin, TaskSelection selection) {
@@ -193,6 +217,9 @@ final class DetailQueries {
 	 * @param state the state, or null for the tasks that are being retried
 	 */
 	record TaskSelection(String queue, @Nullable TaskState state, int offset, @Nullable String key) {
+	}
+
+	private record GroupSelection(String queue, String only) {
 	}
 
 	/**

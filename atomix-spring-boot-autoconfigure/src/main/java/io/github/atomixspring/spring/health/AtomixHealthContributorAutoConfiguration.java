@@ -75,10 +75,12 @@ import org.springframework.context.annotation.Configuration;
  * {@code REFUSED}, and only on an instance that has not joined yet.
  * <li>{@code jobs} is present with jobs or handlers in the application, or jobs in the
  * cluster. See {@code JobsHealthIndicator}.
- * <li>{@code tasks} is present with task listeners, or while a queue has none. Its detail
- * {@code dead} has the number of dead tasks in each queue that has any, {@code failing}
- * has those that are still retried after three failed attempts, and
+ * <li>{@code tasks} is present with task listeners, or while a queue has none or is full.
+ * Its detail {@code dead} has the number of dead tasks in each queue that has any,
+ * {@code failing} has those that are still retried after three failed attempts, and
  * {@code withoutListener} lists the queues in which tasks wait without a listener.
+ * {@code full} says which ordering key or group fills a queue that refuses tasks, and
+ * what helps.
  * <li>{@code outbox} is present with the table {@code ATOMIX_OUTBOX}.
  * <li>{@code fencing} is present with fencing.
  * <li>{@code warnings} is present while there are any.
@@ -149,7 +151,8 @@ public final class AtomixHealthContributorAutoConfiguration {
 		TaskQueueMonitor tasks = taskQueues.getIfAvailable();
 		if (tasks != null) {
 			node = new HealthWithOptionalPart(node, "tasks", new TasksHealthIndicator(tasks),
-					() -> !tasks.queues().isEmpty() || !tasks.queuesWithoutListener().isEmpty());
+					() -> !tasks.queues().isEmpty() || !tasks.queuesWithoutListener().isEmpty()
+							|| !tasks.fullQueues().isEmpty());
 		}
 		OutboxLifecycle outbox = outboxes.getIfAvailable();
 		if (outbox != null) {

@@ -27,8 +27,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Shows the task queues that have dead or failing tasks, or no listener. It is always UP,
- * because taking an instance out of service helps no task.
+ * Shows the task queues that have dead or failing tasks, no listener or no room. It is
+ * always UP, because taking an instance out of service helps no task.
  */
 record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator {
 
@@ -48,6 +48,7 @@ record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator
 			.withDetail("dead", dead)
 			.withDetail("failing", failing)
 			.withDetail("withoutListener", this.monitor.queuesWithoutListener())
+			.withDetail("full", this.monitor.fullQueues())
 			.withDetail("unknown", unknown)
 			.build();
 	}

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.TaskSurveys;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -45,7 +46,8 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Counts the tasks of the queues that have a listener in this application, for meters and
  * health. It asks the cluster only on demand, at most once a second for each queue. While
- * it is running, it also looks for queues without a listener every ten seconds.
+ * it is running, it also looks for queues that are full or have no listener every ten
+ * seconds.
  * <p>
  * For each queue that has a listener in the application, the gauge {@code atomix.tasks}
  * counts the tasks by {@code queue} and {@code state}. Set alerts on {@code state="dead"}
@@ -56,7 +58,9 @@ import org.springframework.context.SmartLifecycle;
  * {@code UP}.
  * <p>
  * If a queue has tasks but no listener, the health component lists it under
- * {@code withoutListener}, and the gauge {@code atomix.tasks.listeners} is 0 for it.
+ * {@code withoutListener}, and the gauge {@code atomix.tasks.listeners} is 0 for it. A
+ * queue that refuses tasks is listed under {@code full} and logged, with the ordering key
+ * or group that fills it.
  *
  * @since 0.1.0
  */
@@ -85,6 +89,8 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 
 	private final QueuesWithoutListener withoutListener;
 
+	private final FullQueues full;
+
 	/**
 	 * Identifies the searches since the last start, or is null while this is stopped.
 	 */
@@ -100,6 +106,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 		this.listeners = listeners;
 		this.scheduler = Schedulers.of(atomix);
 		this.withoutListener = new QueuesWithoutListener(listeners::taskQueues);
+		this.full = new FullQueues(this.scheduler::nanoTime);
 	}
 
 	/**
@@ -117,6 +124,15 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	 */
 	public Map<String, Long> queuesWithoutListener() {
 		return this.withoutListener.current();
+	}
+
+	/**
+	 * Returns the queues that refused some or all tasks when they were last counted.
+	 * Makes no call to the cluster.
+	 * @return what fills each of them and what helps, sorted by name
+	 */
+	public Map<String, String> fullQueues() {
+		return this.full.current();
 	}
 
 	/**
@@ -186,7 +202,14 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 
 	private CompletableFuture<Answer> ask(String queue) {
 		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
-		return Housekeeping.call(() -> admin.status(queue).thenCombine(admin.retries(queue), Answer::new));
+		return Housekeeping.call(() -> admin.status(queue)
+			.thenCombine(admin.retries(queue), Answer::new)
+			.thenCombine(checkRoom(queue), (answer, checked) -> answer));
+	}
+
+	private CompletableFuture<Void> checkRoom(String queue) {
+		return Housekeeping.call(() -> ((TaskSurveys) this.atomix.taskQueueAdmin()).shortage(queue))
+			.thenAccept((shortage) -> this.full.update(queue, shortage));
 	}
 
 	@Override
@@ -220,12 +243,20 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	}
 
 	/**
-	 * Looks for queues without a listener.
+	 * Looks for queues that are full or have no listener.
 	 */
 	CompletableFuture<Void> search() {
 		return CompletableFuture.completedFuture(this.atomix)
 			.thenCompose((node) -> Housekeeping.call(() -> node.taskQueueAdmin().queues()))
-			.thenAccept(this.withoutListener::update);
+			.thenCompose((queues) -> {
+				this.withoutListener.update(queues);
+				List<String> used = queues.stream()
+					.filter((queue) -> queue.pending() + queue.delayed() + queue.dead() > 0)
+					.map(TaskQueueSummary::name)
+					.toList();
+				this.full.retain(used);
+				return CompletableFuture.allOf(used.stream().map(this::checkRoom).toArray(CompletableFuture<?>[]::new));
+			});
 	}
 
 	private record Answer(TaskQueueStatus status, TaskRetryCounts retries) {

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
+import io.github.atomixspring.messaging.TaskGroupStatus;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
@@ -57,7 +59,7 @@ import org.springframework.util.ClassUtils;
  * tasks are {@linkplain TaskRetryCounts retrying and failing}.</li>
  * <li><b>{@code GET /mails}:</b> Lists up to 100 dead tasks of the queue {@code mails}.
  * The parameters {@code state} and {@code offset} select other tasks. Each task has its
- * {@code state} and its {@code orderingKey}.</li>
+ * {@code state}, its {@code orderingKey} and its {@code group}.</li>
  * <li><b>{@code GET /mails?key=order-17}:</b> Lists the task with exactly this key, in
  * any state, or no task. Under {@code finished}, it lists {@linkplain FinishedTask what
  * became of} earlier tasks with this key, with the newest first. The key must be
@@ -73,7 +75,21 @@ import org.springframework.util.ClassUtils;
  * with all dead tasks.</li>
  * <li><b>{@code POST /mails/forget}:</b> Removes a queue that has no listener, with all
  * its tasks.</li>
+ * <li><b>{@code GET /mails?groups=20}:</b> Describes the 20 largest
+ * {@linkplain TaskGroupStatus groups}, and as many paused ones. The limit is 100.</li>
+ * <li><b>{@code GET /mails?group=tenant-7}:</b> Describes one group, or none if it has
+ * neither tasks nor a pause.</li>
+ * <li><b>{@code POST /mails/pause-group}, {@code POST /mails/resume-group} with
+ * {@code {"group": "tenant-7"}}:</b> Pause or resume a group. A {@code duration} such as
+ * {@code "15m"} lets the pause end by itself.</li>
+ * <li><b>{@code POST /mails/empty-group} with {@code {"group": "tenant-7"}}:</b> Cancels
+ * all its tasks that are not running.</li>
  * </ul>
+ * <p>
+ * A group needs no declaration, so a mistyped one cannot be refused. The answer has a
+ * {@code warning} instead if the group had no tasks, or no pause to end. The tasks
+ * without a group have the empty name, which {@code empty-group} refuses. JMX has no
+ * operations for groups.
  * <p>
  * A name with a slash or a backslash does not fit into a path. Give it as the parameter
  * {@code queue} instead, as in {@code GET ?queue=eu/mails}, or {@code POST /pause} with
@@ -155,10 +171,8 @@ public class TasksEndpoint {
 	 */
 	public DetailsDescriptor details(String queue, @Nullable TaskState state, @Nullable Integer offset,
 			@Nullable String key) {
-		if (key != null && (state != null || offset != null)) {
-			String reason = "A 'key' finds one task in any state, and takes neither 'state' nor 'offset'";
-			throw new InvalidEndpointRequestException(reason, reason);
-		}
+		checkArgument(key == null || (state == null && offset == null),
+				"A 'key' finds one task in any state, and takes neither 'state' nor 'offset'");
 		Stream<TaskDetails> found = (key != null) ? await(() -> this.admin.find(queue, key)).stream()
 				: await(() -> this.admin.details(queue, Objects.requireNonNullElse(state, TaskState.DEAD),
 						Objects.requireNonNullElse(offset, 0), PAGE_SIZE))
@@ -208,12 +222,10 @@ public class TasksEndpoint {
 	 */
 	@WriteOperation
 	public ChangeDescriptor perform(@Selector String queue, @Selector Operation operation, @Nullable Long id) {
+		checkArgument(!operation.isForGroup(), "This operation needs a 'group', and is only available over HTTP");
 		boolean single = operation == Operation.RETRY || operation == Operation.DELETE;
-		if (single != (id != null)) {
-			String reason = single ? "The 'id' of a task is required"
-					: "This operation is for many tasks, and takes no 'id'";
-			throw new InvalidEndpointRequestException(reason, reason);
-		}
+		checkArgument(single == (id != null),
+				single ? "The 'id' of a task is required" : "This operation is for many tasks, and takes no 'id'");
 		checkExists(queue);
 		if (id == null) {
 			return new ChangeDescriptor(await(() -> switch (operation) {
@@ -227,6 +239,54 @@ public class TasksEndpoint {
 		boolean found = await(
 				() -> (operation == Operation.RETRY) ? this.admin.retry(queue, id) : this.admin.delete(queue, id));
 		return new ChangeDescriptor(found ? 1 : 0);
+	}
+
+	/**
+	 * Describes the largest groups of a queue, or one group.
+	 * @param limit how many groups to list, from 1 to 100, or null for one group
+	 * @param group that group, or null
+	 */
+	public GroupsDescriptor groups(String queue, @Nullable Integer limit, @Nullable String group) {
+		checkArgument((limit == null) != (group == null), "Ask either for a number of 'groups' or for one 'group'");
+		int count = Objects.requireNonNullElse(limit, 1);
+		checkArgument(count >= 1 && count <= PAGE_SIZE, "'groups' must be from 1 to " + PAGE_SIZE);
+		checkExists(queue);
+		return new GroupsDescriptor((group != null) ? await(() -> this.admin.group(queue, group)).stream().toList()
+				: await(() -> this.admin.groups(queue, count)));
+	}
+
+	/**
+	 * Pauses, resumes or empties a group.
+	 * @param duration after which a pause ends by itself, or null
+	 */
+	public GroupChangeDescriptor performOnGroup(String queue, Operation operation, String group,
+			@Nullable Duration duration) {
+		checkArgument(operation.isForGroup(),
+				"Only pause-group, resume-group and empty-group take a 'group'. This operation is for the whole queue");
+		checkArgument(duration == null || operation == Operation.PAUSE_GROUP, "Only pause-group takes a 'duration'");
+		// A script sends this if its variable is not set.
+		checkArgument(!group.isEmpty() || operation != Operation.EMPTY_GROUP,
+				"'group' is empty. To cancel all tasks without a group, use the console or TaskQueueAdmin");
+		checkExists(queue);
+		if (operation == Operation.RESUME_GROUP) {
+			return GroupChangeDescriptor.of(0, await(() -> this.admin.resumeGroup(queue, group)), group, "no pause");
+		}
+		boolean hasTasks = await(() -> this.admin.group(queue, group))
+			.filter((found) -> found.pending() + found.delayed() + found.running() + found.dead() > 0)
+			.isPresent();
+		if (operation == Operation.EMPTY_GROUP) {
+			return GroupChangeDescriptor.of(await(() -> this.admin.emptyGroup(queue, group)), hasTasks, group,
+					"no tasks");
+		}
+		await(() -> (duration != null) ? this.admin.pauseGroup(queue, group, duration)
+				: this.admin.pauseGroup(queue, group));
+		return GroupChangeDescriptor.of(0, hasTasks, group, "no tasks, but is paused now");
+	}
+
+	static void checkArgument(boolean isValid, String reason) {
+		if (!isValid) {
+			throw new InvalidEndpointRequestException(reason, reason);
+		}
 	}
 
 	private void checkExists(String queue) {
@@ -296,7 +356,26 @@ public class TasksEndpoint {
 		/**
 		 * See {@link TaskQueueAdmin#resume(String)}.
 		 */
-		RESUME
+		RESUME,
+
+		/**
+		 * See {@link TaskQueueAdmin#pauseGroup(String, String)}.
+		 */
+		PAUSE_GROUP,
+
+		/**
+		 * See {@link TaskQueueAdmin#resumeGroup}.
+		 */
+		RESUME_GROUP,
+
+		/**
+		 * See {@link TaskQueueAdmin#emptyGroup}.
+		 */
+		EMPTY_GROUP;
+
+		boolean isForGroup() {
+			return this == PAUSE_GROUP || this == RESUME_GROUP || this == EMPTY_GROUP;
+		}
 
 	}
 
@@ -373,6 +452,28 @@ public class TasksEndpoint {
 	 * @param changed how many tasks were retried or deleted
 	 */
 	public record ChangeDescriptor(long changed) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * Groups of a queue, with the most tasks first.
+	 */
+	public record GroupsDescriptor(List<TaskGroupStatus> groups) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * The outcome of an operation on a group.
+	 *
+	 * @param changed how many tasks were canceled
+	 * @param warning why the name of the group may be mistyped, or null
+	 */
+	public record GroupChangeDescriptor(long changed, @Nullable String warning) implements OperationResponseBody {
+
+		static GroupChangeDescriptor of(long changed, boolean isKnown, String group, String lack) {
+			return new GroupChangeDescriptor(changed,
+					isKnown ? null : "The group '" + group + "' had " + lack + ". Check its name");
+		}
 
 	}
 

@@ -16,10 +16,15 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.UnknownQueueException;
 import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
@@ -36,6 +41,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.util.Assert;
 
 /**
  * Gives the failures of {@link TasksEndpoint} their HTTP status, and answers with the
@@ -52,9 +58,10 @@ class TasksEndpointWebExtension {
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> queues(@Nullable String queue, @Nullable TaskState state,
-			@Nullable Integer offset, @Nullable String key, @Nullable Long id) {
+			@Nullable Integer offset, @Nullable String key, @Nullable Long id, @Nullable Integer groups,
+			@Nullable String group) {
 		if (queue != null) {
-			return tasks(queue, state, offset, key, id);
+			return tasks(queue, state, offset, key, id, groups, group);
 		}
 		return respond(isOverridden("queues") ? this.endpoint::queues : this::statuses);
 	}
@@ -68,8 +75,15 @@ class TasksEndpointWebExtension {
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> tasks(@Selector String queue, @Nullable TaskState state,
-			@Nullable Integer offset, @Nullable String key, @Nullable Long id) {
+			@Nullable Integer offset, @Nullable String key, @Nullable Long id, @Nullable Integer groups,
+			@Nullable String group) {
 		return respond(() -> {
+			if (groups != null || group != null) {
+				TasksEndpoint.checkArgument(Stream.of(state, offset, key, id).allMatch(Objects::isNull),
+						"'groups' and 'group' describe groups, and take no 'state', 'offset', 'key' or 'id'");
+				checkNotBypassed("groups", "tasks", "details", "search");
+				return this.endpoint.groups(queue, groups, group);
+			}
 			if (isOverridden("tasks")) {
 				return this.endpoint.tasks(queue, state, offset);
 			}
@@ -77,12 +91,16 @@ class TasksEndpointWebExtension {
 			if (hides || (key == null && id == null)) {
 				return this.endpoint.details(queue, state, offset, key);
 			}
-			if (state != null || offset != null) {
-				String reason = "A 'key' or an 'id' finds tasks in any state, and takes neither 'state' nor 'offset'";
-				throw new InvalidEndpointRequestException(reason, reason);
-			}
+			TasksEndpoint.checkArgument(state == null && offset == null,
+					"A 'key' or an 'id' finds tasks in any state, and takes neither 'state' nor 'offset'");
 			return this.endpoint.search(queue, key, id);
 		});
+	}
+
+	private void checkNotBypassed(String method, String... guards) {
+		Assert.state(isOverridden(method) || !isOverridden(guards),
+				() -> "This application has its own TasksEndpoint, whose rules must also apply to groups. "
+						+ "Override its method '" + method + "' too");
 	}
 
 	private boolean isOverridden(String... methods) {
@@ -91,15 +109,36 @@ class TasksEndpointWebExtension {
 
 	@WriteOperation
 	WebEndpointResponse<OperationResponseBody> perform(@Selector String queue,
-			@Selector TasksEndpoint.Operation operation, @Nullable Long id) {
-		return respond(() -> this.endpoint.perform(queue, operation, id));
+			@Selector TasksEndpoint.Operation operation, @Nullable Long id, @Nullable String group,
+			@Nullable String duration) {
+		return respond(() -> {
+			if (group == null) {
+				TasksEndpoint.checkArgument(!operation.isForGroup(), "'group' is missing");
+				TasksEndpoint.checkArgument(duration == null, "Only pause-group takes a 'duration'");
+				return this.endpoint.perform(queue, operation, id);
+			}
+			TasksEndpoint.checkArgument(id == null, "An operation takes either a 'group' or an 'id'");
+			checkNotBypassed("performOnGroup", "perform");
+			return this.endpoint.performOnGroup(queue, operation, group, (duration != null) ? parse(duration) : null);
+		});
+	}
+
+	private static Duration parse(String duration) {
+		String reason = "'duration' must be a time with a unit, such as 15m, but is '" + duration + "'";
+		TasksEndpoint.checkArgument(!TimeTexts.lacksUnit(duration), reason);
+		try {
+			return TimeTexts.duration(duration, TimeUnit.MILLISECONDS);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidEndpointRequestException(reason, reason, ex);
+		}
 	}
 
 	// Web servers refuse a path with an encoded slash or backslash.
 	@WriteOperation
 	WebEndpointResponse<OperationResponseBody> performOn(@Selector TasksEndpoint.Operation operation, String queue,
-			@Nullable Long id) {
-		return perform(queue, operation, id);
+			@Nullable Long id, @Nullable String group, @Nullable String duration) {
+		return perform(queue, operation, id, group, duration);
 	}
 
 	private static WebEndpointResponse<OperationResponseBody> respond(Supplier<OperationResponseBody> call) {

@@ -234,7 +234,7 @@ function renderBanner(verdict, problems, isHeld) {
 	update(element('problems'), problems.slice(0, lines).map((problem) => h('li', problem)));
 }
 
-function ask({ question, consequence, label }) {
+function ask({ question, consequence, label, operation }) {
 	const dialog = element('question');
 	// A survey can arrive while another question is open, and one answer must not count for both.
 	if (dialog.open) {
@@ -243,6 +243,8 @@ function ask({ question, consequence, label }) {
 	update(element('question-title'), question);
 	update(element('question-text'), consequence);
 	update(element('confirm'), label);
+	element('duration').hidden = operation !== 'pause-group';
+	element('minutes').value = '';
 	dialog.returnValue = '';
 	dialog.showModal();
 	return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'yes'), { once: true }));
@@ -255,14 +257,15 @@ function tell(severity, text) {
 /** Carries out what the button stood for when it was pressed, whatever its row has become since. */
 async function perform(pressed) {
 	const report = (severity, text) => tell(severity, `${pressed.question.slice(0, -1)}: ${text}`);
-	const action = pressed.counted ? await withSurvey(pressed, report) : pressed;
+	const action = pressed.counted ? await withSurvey(pressed, report) : withGroupSize(pressed);
 	if (!action || !await ask(action)) {
 		return;
 	}
+	const minutes = element('minutes').value;
 	report('INFO', 'Waiting for the cluster');
 	try {
 		const csrf = await (await request('csrf', OPERATION_TIMEOUT)).json();
-		const response = await post(action.operation, action.parameters, csrf, OPERATION_TIMEOUT);
+		const response = await post(action.operation, { ...action.parameters, ...minutes && { minutes } }, csrf, OPERATION_TIMEOUT);
 		tell('GOOD', withTick(await response.text()));
 	}
 	catch (error) {
@@ -292,6 +295,14 @@ async function withSurvey(action, report) {
 		label: `${action.label.split(' ')[0]} ${number(count)} ${count === 1 ? 'task' : 'tasks'}`,
 		consequence: `This is about ${number(count)} ${count === 1 ? 'task' : 'tasks'}. ${action.consequence}`,
 	};
+}
+
+/** The number is not in the button, which would otherwise count as another one whenever a task ends. */
+function withGroupSize(action) {
+	const group = action.operation === 'empty-group'
+		&& details.get(`groups ${action.parameters.name}`)?.value?.find(({ name }) => name === action.parameters.group);
+	const count = group && group.pending + group.delayed + group.dead;
+	return count ? { ...action, consequence: `This is about ${number(count)} ${count === 1 ? 'task' : 'tasks'} at the moment. ${action.consequence}` } : action;
 }
 
 const systemIsDark = matchMedia('(prefers-color-scheme: dark)');

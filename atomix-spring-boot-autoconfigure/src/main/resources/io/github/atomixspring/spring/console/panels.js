@@ -18,7 +18,8 @@ export function panel(id, title, count, ...content) {
  * of a number in the survey of a queue, the question says how many tasks it is about.
  */
 export function button(page, label, operation, parameters, question, consequence, counted) {
-	const subject = [parameters.name, parameters.task].filter(Boolean).join(', task ') + (parameters.tick ? `, ${clock(parameters.tick)}` : '');
+	const subject = [parameters.name, parameters.task && `task ${parameters.task}`, parameters.tick && clock(parameters.tick),
+		'group' in parameters && (parameters.group ? `group ${parameters.group}` : 'default group')].filter(Boolean).join(', ');
 	return page.isAllowed(operation) && h('button', {
 		// Pause and Resume are one button, which keeps the focus.
 		'data-key': operation.replace('resume', 'pause'),

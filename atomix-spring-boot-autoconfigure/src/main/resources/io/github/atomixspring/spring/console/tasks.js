@@ -2,6 +2,7 @@
 
 import { h } from './dom.js';
 import { ago, badge, clock, excerpt, name, NONE, number, relative, rootCause, timeSpan, words } from './format.js';
+import { groupsOf } from './groups.js';
 import { button, choice, expandable, FIRST_ROWS, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
 
 const FIRST_TASKS = 3;
@@ -15,6 +16,8 @@ const STATES = { dead: 'Dead', retrying: 'Retrying', pending: 'Due', delayed: 'D
 const OUTCOMES = { COMPLETED: 'GOOD', CANCELED: 'INFO', REPLACED: 'INFO', DELETED: 'WARNING' };
 
 const wasAttempted = ({ attempts, failure }) => attempts > 0 || Boolean(failure);
+
+const groupLine = (group) => group && h('small.line', 'Group ', h('b', name(group)));
 
 const listOf = ({ selection }) => selection.state?.toLowerCase() ?? 'retrying';
 
@@ -63,6 +66,7 @@ export function tasksOf(page, { name: queue, figures }) {
 	}
 	const state = page.choices.get(stateId);
 	const key = page.choices.get(keyId) ?? '';
+	const showsGroups = state === 'groups';
 	const isSearch = key.trim() !== '';
 	const offset = Math.min(offsetOf(page, `${state} ${queue}`), lastOffset(figures[state] ?? 0));
 	const tabs = Object.entries(STATES).map(([each, label]) => choice({ [stateId]: each, [keyId]: '' },
@@ -70,13 +74,16 @@ export function tasksOf(page, { name: queue, figures }) {
 	// Only another page of the same list may stand in, since any other answer would be taken for the new one.
 	const show = (found, isCurrent) => (isCurrent || (!isSearch && !found.selection.key && listOf(found) === state)
 		? results(page, found, figures, isCurrent) : h('p.empty', isSearch ? 'Searching' : 'Loading'));
+	const groupsTab = choice({ [stateId]: 'groups', [keyId]: '' }, { 'aria-label': `Groups: ${queue}`, 'aria-pressed': String(showsGroups) }, 'Groups');
+	const prompt = showsGroups ? 'Find a group by its name' : 'Find a task by its key or ID';
+	const content = () => (showsGroups ? groupsOf(page, queue, key.length > MAX_KEY_LENGTH ? key.trim() : key)
+		: onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, show));
 	return h('div.inset',
-		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs), h('input', {
+		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs, groupsTab), h('input', {
 			type: 'search', value: key, 'data-choice': keyId, maxlength: 512, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
-			placeholder: 'Find a task by its key or ID', 'aria-label': `Find a task by its key or ID: ${queue}`,
+			placeholder: prompt, 'aria-label': `${prompt}: ${queue}`,
 		})),
-		key.trim().length > MAX_KEY_LENGTH ? h('p.empty', `No task has this key, since a key has at most ${MAX_KEY_LENGTH} characters.`)
-			: onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, show),
+		key.trim().length > MAX_KEY_LENGTH ? h('p.empty', `Nothing is found, since keys and names have at most ${MAX_KEY_LENGTH} characters.`) : content(),
 		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
 }
 
@@ -106,10 +113,12 @@ function results(page, found, figures, isCurrent) {
 function records(page, queue, finished) {
 	const time = (instant) => (instant ? [clock(instant), h('small.line', ago(instant, page.state))] : NONE);
 	const columns = {
-		'Finished task': ({ id, key, outcome }) => [badge(OUTCOMES[outcome], words(outcome)), ' ', name(key ?? `Task ${id}`), key && h('small.line', `ID ${id}`)],
+		'Finished task': ({ id, key, outcome, group }) => [badge(OUTCOMES[outcome], words(outcome)), ' ', name(key ?? `Task ${id}`), key && h('small.line', `ID ${id}`), groupLine(group)],
 		Submitted: ({ submittedAt }) => time(submittedAt),
 		Finished: ({ finishedAt }) => time(finishedAt),
-		Attempts: ({ attempts, startedAt, finishedAt }) => [number(attempts), startedAt && h('small.line', describeRun(attempts, Date.parse(finishedAt) - Date.parse(startedAt)))],
+		Attempts: ({ attempts, operatorRetries, startedAt, finishedAt }) => [number(attempts),
+			operatorRetries > 0 && h('small.line', `retried by an operator${operatorRetries > 1 ? ` ${number(operatorRetries)} times` : ''}`),
+			startedAt && h('small.line', describeRun(attempts, Date.parse(finishedAt) - Date.parse(startedAt)))],
 		Instance: ({ instance }) => name(instance),
 	};
 	return h('div.records', { 'data-key': 'records' },
@@ -146,8 +155,8 @@ function taskActions(page, queue, { id, key, state, orderingKey }) {
 	];
 }
 
-function describeTask({ id, key, state, orderingKey, payload, size }) {
-	return [name(key ?? `Task ${id}`),
+function describeTask({ id, key, state, group, orderingKey, payload, size }) {
+	return [name(key ?? `Task ${id}`), groupLine(group),
 		orderingKey && h('small.line', state === 'dead' ? 'Blocks the ordering key ' : 'Ordering key ', h('b', name(orderingKey))),
 		h('code.line.excerpt', name(payload)),
 		// Numbers have their digits as the payload, unless an earlier release has submitted them.

@@ -17,9 +17,12 @@
 package io.github.atomixspring.spring.actuate;
 
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 
 import io.github.atomixspring.docs.SingleMember;
@@ -30,6 +33,8 @@ import io.github.atomixspring.spring.schedule.AtomixJobsAutoConfiguration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
@@ -101,6 +106,7 @@ class EndpointArgumentsTests {
 				refusesBadArgumentsByName();
 				acceptsTheLongestNames();
 				refusesAnUnknownQueueWithTheExistingNames();
+				operatesAGroupWithAnyName();
 				operatesQueuesAndLocksWithSlashes();
 			});
 	}
@@ -138,7 +144,8 @@ class EndpointArgumentsTests {
 	}
 
 	private void refusesAnUnknownQueueWithTheExistingNames() throws Exception {
-		for (String query : List.of("/%s", "/%s?state=pending", "/%s?key=a", "/%s?id=1", "?queue=%s")) {
+		for (String query : List.of("/%s", "/%s?state=pending", "/%s?key=a", "/%s?id=1", "?queue=%s", "/%s?groups=5",
+				"/%s?group=a")) {
 			assertUnknown(get("atomixtasks" + query.formatted("Order-Mails")));
 			assertThat(get("atomixtasks" + query.formatted(this.declared.name())).statusCode()).isEqualTo(200);
 		}
@@ -150,6 +157,45 @@ class EndpointArgumentsTests {
 			assertThat(post("atomixtasks/order-mails/" + operation, "{" + id + "}").statusCode()).isEqualTo(200);
 		}
 		assertThat(SingleMember.atomix().taskQueueAdmin().names().join()).doesNotContain("Order-Mails");
+	}
+
+	private void operatesAGroupWithAnyName() throws Exception {
+		String name = "eu/<b>😀 & 100%" + "x".repeat(241);
+		String group = "'group':'" + name + "'";
+		String path = "atomixtasks/order-mails";
+		List.of("a", "b").forEach(this.declared.group(name)::submit);
+		this.declared.submit("other");
+		assertUnknown(post("atomixtasks/Order-Mails/pause-group", "{" + group + "}"));
+		assertRefused("group", post(path + "/pause-group", "{}"));
+		assertRefused("group", post(path + "/pause", "{" + group + "}"));
+		assertRefused("group", post(path + "/delete-dead", "{" + group + "}"));
+		assertRefused("group", post(path + "/empty-group", "{'group':''}"));
+		assertRefused("duration", post(path + "/pause", "{'duration':'5m'}"));
+		for (String duration : List.of("5", "0s", "-1h", "soon", "")) {
+			assertRefused("duration", post(path + "/pause-group", "{" + group + ",'duration':'" + duration + "'}"));
+		}
+		assertRefused("groups", get(path + "?groups=101"));
+		assertThat(json(post(path + "/resume-group", "{" + group + "}")).path("warning").asString()).contains(name);
+		assertThat(json(post(path + "/empty-group", "{'group':'eu'}")).path("warning").asString()).contains("'eu'");
+		assertThat(json(post(path + "/pause-group", "{" + group + ",'duration':'15m'}")).hasNonNull("warning"))
+			.isFalse();
+		JsonNode largest = json(get(path + "?groups=1")).at("/groups/0");
+		assertThat(largest.path("name").asString()).isEqualTo(name);
+		assertThat(largest.path("pending").asInt()).isEqualTo(2);
+		assertThat(Instant.parse(largest.path("oldestSubmittedAt").asString()))
+			.isBefore(Instant.parse(largest.path("pausedUntil").asString()));
+		assertThat(json(get(path + "?state=pending")).findValuesAsString("group")).contains(name);
+		assertThat(json(post(path + "/empty-group", "{" + group + "}")).path("changed").asInt()).isEqualTo(2);
+		String one = path + "?group=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
+		assertThat(json(get(one)).at("/groups/0/paused").asBoolean()).isTrue();
+		assertThat(json(post(path + "/resume-group", "{" + group + "}")).hasNonNull("warning")).isFalse();
+		assertThat(json(get(one)).path("groups")).isEmpty();
+		assertThat(json(post(path + "/forget", "{}")).path("changed").asInt()).isOne();
+	}
+
+	private static JsonNode json(HttpResponse<String> response) {
+		assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+		return JsonMapper.shared().readTree(response.body());
 	}
 
 	private static void assertUnknown(HttpResponse<String> response) {

@@ -76,14 +76,14 @@ class ApplicationWarningsTests {
 
 	@Test
 	void whatIsNotKnownIsAWarning() {
-		assertThat(ApplicationWarnings.of(new Part<>(null, "Too late"), new Part<>(null, "Too late"))).satisfiesExactly(
-				(text) -> assertThat(text).contains("jobs", "Too late"),
-				(text) -> assertThat(text).contains("tasks", "Too late"));
+		assertThat(ApplicationWarnings.of(new Part<>(null, "Too late"), new Part<>(null, "Too late"), List.of()))
+			.satisfiesExactly((text) -> assertThat(text).contains("jobs", "Too late"),
+					(text) -> assertThat(text).contains("tasks", "Too late"));
 	}
 
 	private static List<String> warnings(JobPage jobs, PrimitiveSummary... queues) {
 		return ApplicationWarnings.of(new Part<>(jobs, null),
-				new Part<>(new Inventory(Map.of(), List.of(queues), List.of()), null));
+				new Part<>(new Inventory(Map.of(), List.of(queues), List.of()), null), List.of());
 	}
 
 	private static JobStatus job(String name, int failures, boolean failing) {

@@ -215,17 +215,20 @@ class AtomixConsoleAutoConfigurationTests {
 
 	private void operatesOnlyQueuesThatExist() throws Exception {
 		DistributedTaskQueue<String> queue = SingleMember.atomix().taskQueue("console-mails", String.class);
-		for (String path : List.of("/atomix/tasks?queue=", "/atomix/tasks?key=a&queue=", "/atomix/survey?queue=")) {
+		for (String path : List.of("/atomix/tasks?queue=", "/atomix/tasks?key=a&queue=",
+				"/atomix/tasks?state=groups&queue=", "/atomix/survey?queue=")) {
 			HttpResponse<String> unknown = get(path + "Console-Mails");
 			assertThat(unknown.statusCode() + " " + unknown.body()).startsWith("404").contains("'console-mails'");
 			assertThat(get(path + queue.name()).statusCode()).isEqualTo(200);
 		}
 		for (String operation : List.of("pause-queue", "resume-queue", "forget-queue", "retry-task", "delete-task",
-				"retry-dead-tasks", "delete-dead-tasks")) {
-			assertThat(post("/atomix/operations/" + operation, "name=Console-Mails&task=1&mark=1&count=1", SCRIPT))
+				"retry-dead-tasks", "delete-dead-tasks", "pause-group", "resume-group", "empty-group")) {
+			assertThat(
+					post("/atomix/operations/" + operation, "name=Console-Mails&task=1&mark=1&count=1&group=a", SCRIPT))
 				.as(operation)
 				.isEqualTo(404);
 		}
+		assertThat(post("/atomix/operations/empty-group", "name=console-mails", SCRIPT)).isEqualTo(400);
 		assertThat(post("/atomix/operations/pause-queue", "name=console-mails", SCRIPT)).isEqualTo(200);
 		assertThat(post("/atomix/operations/resume-queue", "name=" + queue.name(), SCRIPT)).isEqualTo(200);
 	}

@@ -78,13 +78,13 @@ class ClusterWatchIntegrationTests {
 			.storageDirectory(this.directory.resolve(id))
 			.build());
 		AtomixReplica a = member.apply("a");
-		ClusterWatch watch = new ClusterWatch(a, null, () -> null);
+		ClusterWatch watch = new ClusterWatch(a, null, () -> null, List::of);
 		awaitVerdict(watch, "Waiting for all members");
 		AtomixReplica b = member.apply("b");
 		AtomixReplica c = member.apply("c");
 		awaitVerdict(watch, "Healthy");
 		Atomix client = start(AtomixClient.builder().nodeId("client").members(members.subList(0, 1)).build());
-		ClusterWatch outside = new ClusterWatch(client, null, () -> null);
+		ClusterWatch outside = new ClusterWatch(client, null, () -> null, List::of);
 		client.lock("stock").lock();
 		for (ClusterWatch each : List.of(watch, outside)) {
 			await().untilAsserted(() -> {
@@ -119,7 +119,7 @@ class ClusterWatchIntegrationTests {
 		start(AtomixClient.builder().nodeId("client").registry(registry).build()).lock("stock").lock();
 		for (Atomix node : this.nodes) {
 			await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
-				ClusterView view = new ClusterWatch(node, null, () -> null).view("", 0, false);
+				ClusterView view = new ClusterWatch(node, null, () -> null, List::of).view("", 0, false);
 				assertThat(view.consensus().verdict().title()).as("%s", view).isEqualTo("Healthy");
 				assertThat(view.consensus().answering()).isEqualTo(3);
 				assertThat(view.consensus().term()).isPositive();
@@ -127,7 +127,7 @@ class ClusterWatchIntegrationTests {
 			});
 		}
 		registry.setAway(true);
-		awaitVerdict(new ClusterWatch(this.nodes.get(0), null, () -> null), "Paused");
+		awaitVerdict(new ClusterWatch(this.nodes.get(0), null, () -> null, List::of), "Paused");
 	}
 
 	@Test
@@ -137,13 +137,13 @@ class ClusterWatchIntegrationTests {
 		registry.leaveKilledCluster(Duration.ofSeconds(4), OutagePolicy.PAUSE);
 		AtomixReplica node = start(registry.replica(Duration.ofSeconds(4), OutagePolicy.PAUSE).build());
 		Consumer<String> takeover = (text) -> assertThat(text).contains("taken over", "epoch 2", "lost");
-		ClusterWatch early = new ClusterWatch(node, null, () -> null);
+		ClusterWatch early = new ClusterWatch(node, null, () -> null, List::of);
 		await().untilAsserted(() -> {
 			ClusterView view = early.view("", 0, false);
 			assertThat(view.events()).extracting(RecentEvents.Entry::text).anySatisfy(takeover);
 			assertThat(view.consensus().problems()).anyMatch((problem) -> problem.contains("only copy"));
 		});
-		assertThat(new ClusterWatch(node, null, () -> null).view("", 0, false).events())
+		assertThat(new ClusterWatch(node, null, () -> null, List::of).view("", 0, false).events())
 			.filteredOn(RecentEvents.Entry::late)
 			.extracting(RecentEvents.Entry::text)
 			.satisfiesExactly(takeover);

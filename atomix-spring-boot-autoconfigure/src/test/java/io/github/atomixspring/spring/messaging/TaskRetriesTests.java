@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -31,6 +32,7 @@ import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
+import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -261,6 +263,28 @@ class TaskRetriesTests {
 					.changed()).isOne();
 				monitor.search().join();
 				assertThat(monitor.queuesWithoutListener()).doesNotContainKey("misspelled");
+			});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void healthAndTheLogNameTheGroupThatFillsAQueue(CapturedOutput output) {
+		DistributedTaskQueue<String> queue = cluster.replica()
+			.taskQueue("crowded", TaskQueueOptions.of(Codecs.strings()).withCapacity(10));
+		IntStream.range(0, 9).forEach((number) -> queue.group("tenant-7").submit("hook"));
+		cluster.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixTasksAutoConfiguration.class,
+					AtomixHealthContributorAutoConfiguration.class))
+			.run((context) -> {
+				TaskQueueMonitor monitor = context.getBean(TaskQueueMonitor.class);
+				monitor.search().join();
+				monitor.search().join();
+				await().untilAsserted(() -> assertThat(output.getAll()).containsOnlyOnce("'tenant-7'"));
+				HealthIndicator indicator = (HealthIndicator) context.getBean(CompositeHealthContributor.class)
+					.getContributor("tasks");
+				assertThat(indicator.health().getDetails().get("full")).asString().contains("crowded=", "'tenant-7'");
+				this.admin.emptyGroup("crowded", "tenant-7").join();
+				await().until(() -> monitor.search().thenApply((done) -> monitor.fullQueues()).join().isEmpty());
 			});
 	}
 

@@ -67,11 +67,11 @@ class TasksEndpointWebExtensionTests {
 	void listsQueuesAndTasks() {
 		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
 		assertThat(JsonMapper.shared()
-			.valueToTree(web.queues(null, null, null, null, null).getBody())
+			.valueToTree(web.queues(null, null, null, null, null, null, null).getBody())
 			.at("/queues/0")
 			.propertyNames()).containsExactlyInAnyOrder("name", "pending", "delayed", "running", "dead", "completed",
 					"consumers", "paused", "clusterConcurrency", "blockedKeys", "retrying", "failing");
-		assertThat(web.tasks("mails", null, null, null, null).getBody())
+		assertThat(web.tasks("mails", null, null, null, null, null, null).getBody())
 			.isEqualTo(new DetailsDescriptor(List.of(new TaskDescriptor(TASK, TaskState.DEAD, null))));
 	}
 
@@ -90,9 +90,11 @@ class TasksEndpointWebExtensionTests {
 			}
 
 		});
-		assertThat(web.queues(null, null, null, null, null).getBody()).isEqualTo(new QueuesDescriptor(List.of()));
-		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isEqualTo(new TasksDescriptor(List.of()));
-		WebEndpointResponse<?> unknown = web.perform("mials", TasksEndpoint.Operation.PAUSE, null);
+		assertThat(web.queues(null, null, null, null, null, null, null).getBody())
+			.isEqualTo(new QueuesDescriptor(List.of()));
+		assertThat(web.tasks("mails", null, null, "key", null, null, null).getBody())
+			.isEqualTo(new TasksDescriptor(List.of()));
+		WebEndpointResponse<?> unknown = web.perform("mials", TasksEndpoint.Operation.PAUSE, null, null, null);
 		assertThat(unknown.getStatus()).isEqualTo(404);
 		assertThat(unknown.getBody()).asString().contains("mials").doesNotContain("mails");
 	}
@@ -108,15 +110,35 @@ class TasksEndpointWebExtensionTests {
 			}
 
 		});
-		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isSameAs(hidden);
-		assertThat(web.tasks("mails", null, null, null, 1L).getBody()).isSameAs(hidden);
+		assertThat(web.tasks("mails", null, null, "key", null, null, null).getBody()).isSameAs(hidden);
+		assertThat(web.tasks("mails", null, null, null, 1L, null, null).getBody()).isSameAs(hidden);
+	}
+
+	@Test
+	void subclassIsNotBypassedThroughGroups() {
+		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin) {
+
+			@Override
+			public TasksDescriptor tasks(String queue, TaskState state, Integer offset) {
+				return new TasksDescriptor(List.of());
+			}
+
+			@Override
+			public ChangeDescriptor perform(String queue, Operation operation, Long id) {
+				return new ChangeDescriptor(0);
+			}
+
+		});
+		assertThat(web.tasks("mails", null, null, null, null, 5, null).getStatus()).isEqualTo(409);
+		assertThat(web.perform("mails", TasksEndpoint.Operation.EMPTY_GROUP, null, "a", null).getStatus())
+			.isEqualTo(409);
 	}
 
 	@Test
 	void searchTakesOnlyAKeyOrAnId() {
 		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
-		assertThat(web.tasks("mails", null, null, "key", 1L).getStatus()).isEqualTo(400);
-		assertThat(web.tasks("mails", TaskState.DEAD, null, null, 1L).getStatus()).isEqualTo(400);
+		assertThat(web.tasks("mails", null, null, "key", 1L, null, null).getStatus()).isEqualTo(400);
+		assertThat(web.tasks("mails", TaskState.DEAD, null, null, 1L, null, null).getStatus()).isEqualTo(400);
 	}
 
 }

@@ -31,10 +31,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
+import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.spring.annotation.TaskListener;
@@ -419,6 +421,50 @@ class ConsoleIntegrationTests {
 			.isEqualTo(true);
 	}
 
+	@Test
+	void groupIsShownPausedAndEmptied() {
+		String tenant = "eu/<i>😀</i>" + "w".repeat(244);
+		DistributedTaskQueue<String> queue = this.atomix.taskQueue("hooks",
+				TaskQueueOptions.of(Codecs.strings()).withCapacity(10));
+		queue.submit("plain");
+		queue.group("tenant-7").submit("later", TaskOptions.after(Duration.ofDays(1)));
+		IntStream.range(0, 7)
+			.forEach((number) -> queue.group(tenant).submit("hook", TaskOptions.now().withKey("hook-" + number)));
+		openTasks("hooks");
+		browser.awaitText("#tasks .inset tbody", "Group " + tenant);
+		browser.press("[aria-label='Groups: hooks']");
+		browser.awaitExactText(".groups tbody th", tenant + " Without a group tenant-7");
+		browser.awaitText(".groups tbody tr:first-child", "PauseEmpty");
+		assertThat(browser.text(".groups tbody tr:first-child td")).matches("7 0 0 (just now|.* ago) PauseEmpty");
+
+		browser.press("[aria-label='Pause: hooks, group tenant-7']");
+		browser.find("dialog[open] select").sendKeys("for an hour");
+		browser.press("#confirm");
+		browser.awaitText(".groups", "tenant-7 Pauseduntil ");
+		assertThat(admin().group("hooks", "tenant-7").join().orElseThrow().pausedUntil()).isNotNull();
+		confirm("Pause: hooks, default group", "The default group of queue 'hooks' was paused");
+		assertThat(admin().group("hooks", "").join().orElseThrow().pausedUntil()).isNull();
+		browser.awaitText("#problems", "'hooks' is too full");
+		browser.resize(390, 844);
+		assertThat(browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(390L);
+		confirm("Resume: hooks, default group", "was resumed");
+
+		browser.press("[aria-label^='Empty: hooks, group eu/']");
+		browser.awaitText("dialog[open]", tenant + "” of “hooks”?");
+		assertThat(browser.text("#question-text")).contains("7 tasks");
+		assertThat(browser.evaluate("document.querySelector('i')")).isNull();
+		browser.press("#confirm");
+		browser.awaitText("#outcome", "Canceled tasks: 7");
+		browser.awaitNoText(".groups", tenant);
+		browser.find("#tasks input").sendKeys(" tenant-7");
+		browser.awaitExactText(".groups tbody bdi", "tenant-7");
+		browser.awaitNoText(".groups", "Without a group");
+		browser.press("[aria-label='Due tasks: hooks']");
+		browser.find("#tasks input").sendKeys("hook-3");
+		browser.awaitText(".records tbody th", "Group " + tenant);
+		admin().forget("hooks").join();
+	}
+
 	private TaskQueueAdmin admin() {
 		return this.atomix.taskQueueAdmin();
 	}
@@ -528,8 +574,11 @@ class ConsoleIntegrationTests {
 	private void operatesTasksAndAJob() {
 		this.failures.over = true;
 		confirm("Pause: archive", "was paused");
+		long retried = idOf("mails", MARKUP);
 		confirm("Retry: mails", "is due now");
 		browser.awaitText("#tasks .inset", "No task is dead");
+		browser.find("#tasks input").sendKeys(Long.toString(retried));
+		browser.awaitText(".records td[data-label=Attempts]", "2retried by an operator");
 		browser.press("[aria-label='Delayed tasks: mails']");
 		browser.awaitExactText("#tasks .inset tbody th :is(code, small)", "09");
 		confirm("Delete: mails", "was deleted");
