@@ -146,7 +146,7 @@ final class Lanes {
 					+ " SET DESTINATION = CASE");
 			part.stream()
 				.collect(Collectors.groupingBy(Move::lane,
-						Collectors.mapping((move) -> move.row().sequence(), Collectors.toList())))
+						Collectors.mapping((move) -> move.row().sequence(), Collectors.toUnmodifiableList())))
 				.forEach((lane, rows) -> sql.add(" WHEN SEQ").in(rows).add(" THEN ").value(lane));
 			sql.add(" END WHERE SEQ")
 				.in(part.stream().map((move) -> move.row().sequence()).toList())
