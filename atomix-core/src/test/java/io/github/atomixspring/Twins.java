@@ -144,8 +144,8 @@ final class Twins {
 		}
 		boolean isView = method.getReturnType() == this.face && other.getReturnType() == this.twin;
 		String returned = other.getGenericReturnType().getTypeName();
-		if (method.getReturnType() == TaskSubmitter.class) {
-			differences.addAll(new Twins(TaskSubmitter.class, other.getReturnType()).differences());
+		if (TaskSubmitter.class.isAssignableFrom(method.getReturnType())) {
+			differences.addAll(new Twins(method.getReturnType(), other.getReturnType()).differences());
 		}
 		else if (!isView && allowed.stream()
 			.noneMatch((type) -> returned.equals(CompletableFuture.class.getName() + "<" + type + ">"))) {

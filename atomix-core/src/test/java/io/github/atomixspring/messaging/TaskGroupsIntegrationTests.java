@@ -19,6 +19,7 @@ package io.github.atomixspring.messaging;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -27,6 +28,8 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.FreePorts;
@@ -71,13 +74,12 @@ class TaskGroupsIntegrationTests {
 	@Test
 	void newTaskOfAnotherGroupWaitsForOneTurnAlsoAfterARestartOfAll() {
 		start();
-		AsyncTaskGroup<String> noisy = queue(0).async().group("noisy");
-		for (int first = 0; first < BACKLOG; first += 1_000) {
-			IntStream.range(first, first + 1_000)
-				.mapToObj((i) -> noisy.inOrder("endpoint-" + i % KEYS).submit("noisy"))
-				.toList()
-				.forEach(CompletableFuture::join);
-		}
+		// An import needs only a few commands.
+		((TaskTransfer) this.replicas.getFirst().taskQueueAdmin()).add("hooks",
+				IntStream.range(0, BACKLOG)
+					.mapToObj((i) -> new TaskTransfer.Item(Codecs.strings().encode("noisy"), "TEXT", null,
+							"endpoint-" + i % KEYS, Map.of(), 0, 0, null, false, false, "noisy"))
+					.toList());
 		assertQuietTaskWaitsForOneTurn();
 		stop();
 		start();

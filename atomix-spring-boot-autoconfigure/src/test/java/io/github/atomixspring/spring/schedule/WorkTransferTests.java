@@ -219,6 +219,12 @@ class WorkTransferTests {
 		assertThat(load(file).schedules()).isOne();
 	}
 
+	@Test
+	void onlyTheLineOfATaskWithAGroupNamesOne() throws IOException {
+		load(TASK + "'content':1,'group':'tenant-7'}\n" + TASK + "'content':2}\n" + END);
+		assertThat(export(this.transfer)).containsOnlyOnce("\"group\"").contains("\"group\":\"tenant-7\"");
+	}
+
 	static Stream<Arguments> wrongLines() {
 		return Stream.of(Arguments.of("JSON", TASK), Arguments.of("JSON object", "[]"),
 				Arguments.of("jq -c", "{\n  'type': 'task'\n}"), Arguments.of("'type'", "{'type':'job'}"),
@@ -229,7 +235,7 @@ class WorkTransferTests {
 				Arguments.of("'key'", TASK + "'content':1,'key':'\\ud800'}"),
 				Arguments.of("key", TASK + "'content':1,'key':'" + "k".repeat(257) + "'}"),
 				Arguments.of("content", TASK + "'content':'" + "x".repeat(1 << 20) + "'}"),
-				Arguments.of("8388608", "x".repeat(9 << 20)),
+				Arguments.of("group", TASK + "'content':1,'group':''}"), Arguments.of("8388608", "x".repeat(9 << 20)),
 				Arguments.of("'dueAt'", TASK + "'content':1,'dueAt':'2030-01-01'}"),
 				Arguments.of("'dead'", TASK + "'content':1,'dead':'yes'}"),
 				Arguments.of("25", SCHEDULE + "'name':'b','cron':'0 0 25 * * *','zone':'UTC'}"),

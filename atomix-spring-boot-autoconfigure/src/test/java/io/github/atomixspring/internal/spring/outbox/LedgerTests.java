@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.Collections;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,17 @@ class LedgerTests {
 			assertThat(text.length() + OutboxTable.MAX_CONTENT_BYTES).isLessThan(1020 * 1024);
 			ledger = Ledger.parse(text);
 		}
+	}
+
+	@Test
+	void earlierReleasesCannotParseItWhileASourceHasLanes() {
+		List<Row.Id> batch = List.of(new Row.Id(17, 4711));
+		String text = Ledger.parse(null).withLanes("shop", true).textWith("shop", batch);
+		// They read the second word of each part as a number.
+		assertThat(text).matches("shop=17:4711;lanes=[a-z ]+:shop");
+		Ledger shared = Ledger.parse(Ledger.parse(text).withLanes("warehouse", false).textWith("warehouse", List.of()));
+		assertThat(shared.withLanes()).containsExactly("shop");
+		assertThat(shared.withLanes("shop", false).textWith("shop", batch)).isEqualTo("shop=17:4711;warehouse=");
 	}
 
 }
