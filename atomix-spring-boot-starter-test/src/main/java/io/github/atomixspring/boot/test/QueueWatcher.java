@@ -25,10 +25,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.TaskDetails;
+import io.github.atomixspring.messaging.TaskGroupStatus;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
@@ -51,7 +53,7 @@ import org.springframework.core.env.Environment;
  */
 record QueueWatcher(ApplicationContext context, Duration timeout) {
 
-	private static final int PAGE_SIZE = 100;
+	static final int PAGE_SIZE = 100;
 
 	TaskQueueAdmin admin() {
 		return this.context.getBean(Atomix.class).taskQueueAdmin();
@@ -108,15 +110,31 @@ record QueueWatcher(ApplicationContext context, Duration timeout) {
 				&& (tasks.pending() == 0 || tasks.consumers() == 0 || queue.paused() || isBlocked(tasks));
 	}
 
-	// Pending tasks wait either for their ordering keys, or for a listener that pauses.
+	// Pending tasks wait for their groups, their ordering keys, or a listener that
+	// pauses.
 	private boolean isBlocked(TaskQueueSummary queue) {
-		Set<String> heldKeys = list(queue.name(), TaskState.DELAYED, TaskState.DEAD).stream()
+		List<TaskDetails> pending = list(queue.name(), TaskState.PENDING);
+		Set<String> pausedGroups = pending.stream()
+			.map(QueueWatcher::groupOf)
+			.distinct()
+			.filter((group) -> admin().group(queue.name(), group).join().filter(TaskGroupStatus::paused).isPresent())
+			.collect(Collectors.toSet());
+		Predicate<TaskDetails> paused = (task) -> pausedGroups.contains(groupOf(task));
+		Set<String> heldKeys = Stream
+			.concat(list(queue.name(), TaskState.DELAYED, TaskState.DEAD).stream(), pending.stream().filter(paused))
 			.map(TaskDetails::orderingKey)
 			.filter(Objects::nonNull)
 			.collect(Collectors.toSet());
-		return list(queue.name(), TaskState.PENDING).stream()
-			.filter((task) -> task.orderingKey() != null && heldKeys.contains(task.orderingKey()))
+		return pending.stream()
+			.filter(paused.or((task) -> task.orderingKey() != null && heldKeys.contains(task.orderingKey())))
 			.count() == queue.pending();
+	}
+
+	/**
+	 * Returns the group of a task as {@link TaskQueueAdmin} names it.
+	 */
+	static String groupOf(TaskDetails task) {
+		return Objects.requireNonNullElse(task.task().group(), "");
 	}
 
 	// Work moves between the outbox and the queues, so a single pass could miss it.

@@ -28,6 +28,7 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.bridge.TaskTransfer;
 import io.github.atomixspring.internal.spring.injection.BeanCodecs;
 import io.github.atomixspring.messaging.TaskDetails;
+import io.github.atomixspring.messaging.TaskGroupStatus;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
@@ -123,7 +124,8 @@ public final class TestWork {
 	 * <li>Delayed tasks. These include tasks that wait for a retry, and tasks that an
 	 * advice has postponed, such as a lock whose name depends on the task.
 	 * <li>Dead tasks, and tasks behind a delayed or dead one with their ordering key.
-	 * <li>The tasks of a queue that is paused or has no listener.
+	 * <li>The tasks of a queue or group that is paused, those behind them with their
+	 * ordering key, and those of a queue without a listener.
 	 * <li>The tasks of a transaction that is still open. In a {@code @Transactional}
 	 * test, commit first with Spring's {@code TestTransaction}.
 	 * </ul>
@@ -155,8 +157,9 @@ public final class TestWork {
 	/**
 	 * Runs the tasks of a queue that wait for their time or for a retry, one after
 	 * another in the order of their due times. A task that fails waits again, and so does
-	 * a delayed task that a listener submits. If the queue is paused or has no listener,
-	 * the tasks only become pending.
+	 * a delayed task that a listener submits. A group's pause for a duration is ended if
+	 * it holds back a task. If the queue or the group stays paused, or there is no
+	 * listener, the tasks only become pending.
 	 * @return how many tasks were made due
 	 */
 	public int runDelayed(String queue) {
@@ -171,19 +174,35 @@ public final class TestWork {
 	public int runDelayed(String queue, Predicate<TaskInfo> filter) {
 		awaitIdle();
 		int count = 0;
-		for (TaskDetails delayed : this.queues.list(queue, TaskState.DELAYED)) {
-			if (filter.test(delayed.task()) && this.queues.admin().retry(queue, delayed.task().id()).join()) {
+		List<TaskDetails> delayed = this.queues.list(queue, TaskState.DELAYED);
+		this.queues.list(queue, TaskState.PENDING)
+			.stream()
+			.filter((task) -> filter.test(task.task()))
+			.map(QueueWatcher::groupOf)
+			.distinct()
+			.forEach((group) -> endTimedPause(queue, group));
+		for (TaskDetails task : delayed) {
+			if (filter.test(task.task()) && this.queues.admin().retry(queue, task.task().id()).join()) {
 				count++;
+				endTimedPause(queue, QueueWatcher.groupOf(task));
 				awaitIdle();
 			}
 		}
 		return count;
 	}
 
+	private void endTimedPause(String queue, String group) {
+		TaskQueueAdmin admin = this.queues.admin();
+		if (admin.group(queue, group).join().map(TaskGroupStatus::pausedUntil).isPresent()) {
+			admin.resumeGroup(queue, group).join();
+			awaitIdle();
+		}
+	}
+
 	/**
-	 * Deletes the tasks of all queues, and resumes paused queues. It waits for running
-	 * tasks, and also deletes what they submit. Jobs, their retries and stored schedules
-	 * stay as they are.
+	 * Deletes the tasks of all queues, and resumes paused queues and groups. It waits for
+	 * running tasks, and also deletes what they submit. Jobs, their retries and stored
+	 * schedules stay as they are.
 	 */
 	public void clearTasks() {
 		TaskQueueAdmin admin = this.queues.admin();
@@ -192,12 +211,27 @@ public final class TestWork {
 					(reading) -> reading.isSettled(TestWork::isEmpty));
 		}
 		finally {
-			admin.statuses()
+			for (TaskQueueStatus queue : admin.statuses().join()) {
+				resumeGroups(queue.summary().name());
+				if (queue.paused()) {
+					admin.resume(queue.summary().name()).join();
+				}
+			}
+		}
+	}
+
+	private void resumeGroups(String queue) {
+		TaskQueueAdmin admin = this.queues.admin();
+		List<TaskGroupStatus> paused;
+		do {
+			paused = admin.groups(queue, QueueWatcher.PAGE_SIZE)
 				.join()
 				.stream()
-				.filter(TaskQueueStatus::paused)
-				.forEach((queue) -> admin.resume(queue.summary().name()).join());
+				.filter(TaskGroupStatus::paused)
+				.toList();
+			paused.forEach((group) -> admin.resumeGroup(queue, group.name()).join());
 		}
+		while (paused.size() >= QueueWatcher.PAGE_SIZE);
 	}
 
 	private QueueWatcher.Reading deleteWaitingTasks() {

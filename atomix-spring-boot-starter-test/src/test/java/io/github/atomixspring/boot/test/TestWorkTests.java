@@ -163,6 +163,31 @@ class TestWorkTests {
 	}
 
 	@Test
+	void pausedGroupIsIdleAndIsResumedWhenTheTasksAreCleared() {
+		queue("plain").group("paused").pause();
+		queue("plain").group("empty").pause();
+		queue("plain").group("paused").inOrder("key").submit("a");
+		queue("plain").group("other").inOrder("key").submit("b");
+		queue("plain").group("other").submit("c");
+		assertThat(this.work.runDelayed("plain")).isZero();
+		assertThat(calls).containsExactly("c");
+		this.work.clearTasks();
+		List.of("paused", "empty").forEach((group) -> queue("plain").group(group).submit(group));
+		this.work.awaitIdle();
+		assertThat(calls).containsExactlyInAnyOrder("c", "paused", "empty");
+	}
+
+	@Test
+	void runDelayedEndsAPauseForADuration() {
+		List.of("a", "b").forEach((group) -> queue("plain").group(group).pause(Duration.ofHours(1)));
+		queue("plain").group("a").submit("pending");
+		queue("plain").group("b").submit("delayed", TaskOptions.after(Duration.ofHours(1)));
+		assertThat(this.work.tasks("plain")).hasSize(2);
+		assertThat(this.work.runDelayed("plain")).isOne();
+		assertThat(calls).containsExactly("pending", "delayed");
+	}
+
+	@Test
 	void tasksBehindAFailedOneAreIdleAndAreClearedWithoutRunning() {
 		behavior = TestWorkTests::fail;
 		List.of("a", "b").forEach(queue("plain").inOrder("key")::submit);
