@@ -89,7 +89,12 @@ class ReleasedDataIntegrationTests {
 		data.unpack(this.directory);
 		Path empty = Files.createDirectory(this.directory.resolve("empty"));
 		Files.move(this.directory.resolve(ReleasedNode.BACKUP), empty.resolve("atomix.restore"));
-		assertAnswers(ReleasedNode.read(empty, data.digests().size()), data.answers(true));
+		// Such a restore empties the caches.
+		List<String> expected = data.answers(true)
+			.stream()
+			.map((line) -> line.replaceFirst("^(cached prices: ).*", "$1{}"))
+			.toList();
+		assertAnswers(ReleasedNode.read(empty, data.digests().size()), expected);
 	}
 
 	@ParameterizedTest
