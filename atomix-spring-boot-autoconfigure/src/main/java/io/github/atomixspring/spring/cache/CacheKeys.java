@@ -23,6 +23,7 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,8 @@ final class CacheKeys {
 		}
 		return (this.declared) ? String.valueOf(ex.getMessage())
 				: ex.getMessage() + ". Use keys of other types, for instance by the 'key' attribute of the annotation, "
-						+ "or declare the type of the keys of this cache";
+						+ "or name their class in " + SettingNames.path("atomix.cache.caches", this.cache)
+						+ ".key-type";
 	}
 
 }

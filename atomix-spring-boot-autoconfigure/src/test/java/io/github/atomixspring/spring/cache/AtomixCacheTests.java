@@ -273,7 +273,7 @@ class AtomixCacheTests {
 					"to " + Price.class.getName());
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> undeclared.get(new Object()))
 			.withMessageContaining(this.name)
-			.withMessageContaining("'key' attribute");
+			.withMessageContainingAll("'key' attribute", "atomix.cache.caches." + this.name + ".key-type");
 		AtomixCache declared = cache(
 				AtomixCacheOptions.defaults().withKeyType(String.class).withValueType(String.class));
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> declared.put("tea", 3))
