@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -52,6 +54,15 @@ final class KeyClaims {
 	 * may keep the lock for longer than the key stays free.
 	 */
 	private static final Duration WAIT = Duration.ofMillis(200);
+
+	/**
+	 * How many calls for one queue share their keys at a time. A lock needs much more
+	 * heap than a waiting call, so those of a whole burst would not fit.
+	 */
+	static final int MAX_SHARES = 256;
+
+	/** The ends of the latest calls for each queue, until the last one has ended. */
+	private final Map<String, Deque<CompletableFuture<Void>>> latest = new HashMap<>();
 
 	private final Map<String, Shared> shared = new HashMap<>();
 
@@ -105,7 +116,30 @@ final class KeyClaims {
 	 * @return what ends that, or nothing if another caller has the key
 	 */
 	CompletableFuture<Optional<Registration>> share(String queue, String key) {
-		String name = name(queue, key);
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		return awaitRoom(queue, ended).thenCompose((_) -> share(name(queue, key))).whenComplete((own, failure) -> {
+			if (failure != null || own.isEmpty()) {
+				ended.complete(null);
+			}
+		}).thenApply((own) -> own.map((lock) -> () -> {
+			lock.close();
+			ended.complete(null);
+		}));
+	}
+
+	// A call only waits for an earlier one, which is also ahead of it in its queue.
+	private synchronized CompletableFuture<Void> awaitRoom(String queue, CompletableFuture<Void> ended) {
+		Deque<CompletableFuture<Void>> ends = this.latest.computeIfAbsent(queue, (_) -> new ArrayDeque<>());
+		ends.add(ended);
+		ended.thenRun(() -> forgetIfLast(queue, ended));
+		return (ends.size() > MAX_SHARES) ? ends.remove() : CompletableFuture.completedFuture(null);
+	}
+
+	private synchronized void forgetIfLast(String queue, CompletableFuture<Void> ended) {
+		this.latest.computeIfPresent(queue, (_, ends) -> (ends.getLast() != ended) ? ends : null);
+	}
+
+	private CompletableFuture<Optional<Registration>> share(String name) {
 		Shared use;
 		boolean first;
 		synchronized (this) {
