@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,6 +68,20 @@ class ConsumerLimitsTests {
 				clusterConcurrency);
 		List.of("a", "b", "c").forEach(queue::submit);
 		assertThat(this.received).map(Task::group).hasSize(running).containsOnlyNulls();
+	}
+
+	@Test
+	void limitBecomesOneForEachGroupWhenTheLevelRises() {
+		FakeCluster cluster = new FakeCluster(FeatureLevel.TASK_GROUPS - 1);
+		DistributedTaskQueue<String> queue = consume(cluster.connect("n1"), 0);
+		List.of("a", "b", "c").forEach(queue::submit);
+		cluster.advance(Duration.ofSeconds(2));
+		cluster.raise(FeatureLevel.TASK_GROUPS);
+		submit(queue.group("north"));
+		assertThat(this.received).hasSize(2);
+		cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.received).map(Task::group).containsExactly(null, null, "north", "north");
+		assertThat(this.received).allMatch(Task::isHeld);
 	}
 
 	private final class TwoOfEachGroup implements TaskHandler<String>, TaskDelivery.Selective {

@@ -189,7 +189,8 @@ public final class TaskGroupMessages {
 	 * A {@link TaskControlMessages.ConsumeLimited} that also limits the assigned tasks of
 	 * each group in the whole cluster, for as long as the consumer is registered. The
 	 * smallest limit holds for all consumers. It applies to {@link #UNGROUPED} too, and
-	 * prefetched tasks count as assigned.
+	 * prefetched tasks count as assigned. A consumer that is registered without such a
+	 * limit gets both limits anew, and keeps its tasks.
 	 *
 	 * @param clusterConcurrency the limit for the queue, or zero for none
 	 * @param groupConcurrency the limit for each group, or zero for none

@@ -522,7 +522,16 @@ final class TaskService extends Service {
 		if (joining.parallelism < 1 || joining.parallelism > TaskMessages.MAX_PARALLELISM) {
 			return ErrorCode.ILLEGAL.failure("The parallelism must be from 1 to " + TaskMessages.MAX_PARALLELISM);
 		}
-		if (!this.consumers.contains(request)) {
+		Consumer known = this.consumers.get(request);
+		if (known != null && known.groupLimit == null && joining.groupLimit != null) {
+			// Below the level of groups, its limit for a group was one for the queue.
+			known.limit = joining.limit;
+			known.groupLimit = joining.groupLimit;
+			this.clusterConcurrency = strictest((each) -> each.limit);
+			this.backlog.groups().limit(strictest((each) -> each.groupLimit), this.running.tasks());
+			assign(context);
+		}
+		else if (known == null) {
 			if (this.consumers.isFull()) {
 				return ErrorCode.LIMIT
 					.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " consumers");
@@ -1036,12 +1045,12 @@ final class TaskService extends Service {
 		 * This consumer's limit for the running tasks in the whole cluster, or null if it
 		 * sets none.
 		 */
-		private final @Nullable Limit limit;
+		private @Nullable Limit limit;
 
 		/**
 		 * The same for the running tasks of each group.
 		 */
-		private final @Nullable Limit groupLimit;
+		private @Nullable Limit groupLimit;
 
 		private int parallelism;
 
