@@ -34,6 +34,8 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
 
@@ -149,7 +151,10 @@ public final class ReleasedNode implements AutoCloseable {
 	static List<String> answers(AtomixReplica node) {
 		Answers answers = new Answers();
 		answers.take("primitives", () -> node.primitives().stream().map(Object::toString).sorted().toList());
-		CONTENT.forEach((stored) -> stored.read(node, answers));
+		// The locks that are taken would otherwise keep the closed node on this thread.
+		try (Registration scope = CallerHolds.scope()) {
+			CONTENT.forEach((stored) -> stored.read(node, answers));
+		}
 		return answers.lines();
 	}
 
