@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * a parent.
  * <p>
  * A node may have a time to live. Once that has expired, the node is removed as soon as
- * it has no children; until then it is unchanged. A write without a time to live makes
- * the node permanent.
+ * it has no children; until then it is unchanged. A {@code set} without a time to live
+ * makes the node permanent. From feature level 10 on, the {@code replace} methods keep
+ * its deadline.
  * <p>
  * Single operations are linearizable. Values are compared by their encoded bytes.
  * <p>

@@ -29,8 +29,9 @@ import io.github.atomixspring.primitive.Registration;
  * {@link java.util.concurrent.atomic.AtomicLong}. It starts at zero and overflows like a
  * {@code long}. The cluster performs additions itself, in one round trip. Update
  * functions run on the calling thread and are retried until no other write has
- * intervened, so they must be free of side effects. Additions keep the time to live of
- * the number; any other write without a time to live removes it.
+ * intervened, so they must be free of side effects. A {@code set} or {@code getAndSet}
+ * without a time to live makes the number permanent. Additions keep its deadline, as do
+ * all other updates from feature level 10 on.
  * <p>
  * If an increment returns normally, it was applied exactly once, even if instances crash.
  * If it throws {@code UnknownOutcomeException}, it was applied once or not at all. If a

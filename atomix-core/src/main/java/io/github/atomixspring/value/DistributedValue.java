@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * {@link java.util.concurrent.atomic.AtomicReference}. Null means that there is no value.
  * Values are compared by their encoded bytes. Update functions run on the calling thread
  * and are retried until no other write has intervened, so they must be free of side
- * effects. A value that is written without a time to live stays until it is replaced or
- * removed.
+ * effects. A {@code set} or {@code getAndSet} without a time to live makes the value
+ * permanent. From feature level 10 on, all other updates keep its deadline.
  *
  * @param <V> the type of the value
  * @since 0.1.0

@@ -23,9 +23,16 @@ import java.util.function.Consumer;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.value.DistributedLong;
+import io.github.atomixspring.value.DistributedValue;
+import io.github.atomixspring.value.LongOptions;
+import io.github.atomixspring.value.ValueOptions;
+import io.github.atomixspring.value.Values;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +79,34 @@ class KeptDeadlinesTests {
 			cluster.advance(HALF);
 			assertThat(counts.get("a")).isEqualTo((level < FeatureLevel.KEPT_DEADLINES) ? 2 : 0);
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { FeatureLevel.KEPT_DEADLINES - 1, FeatureLevel.KEPT_DEADLINES })
+	void valueNumberAndNodeKeepTheirDeadlinesFromThatLevelOn(int level) {
+		FakeCluster cluster = new FakeCluster(level);
+		FakeSession session = cluster.connect("n1");
+		DistributedValue<Integer> value = Values.createValue(session, "v", ValueOptions.of(Codecs.ints()), () -> {
+		});
+		DistributedLong number = Values.createLong(session, "l", LongOptions.defaults(), () -> {
+		});
+		DistributedTree<Integer> tree = Maps.createTree(session, "t", TreeOptions.of(Codecs.ints()), () -> {
+		});
+		value.set(1, HALF);
+		number.set(1, HALF);
+		tree.set("/a", 1, HALF);
+		assertThat(value.compareAndSet(1, 2) && number.compareAndSet(1, 2) && tree.replace("/a", 1, 2)).isTrue();
+		value.updateAndGet((old) -> 3);
+		number.updateAndGet((old) -> 3);
+		cluster.advance(HALF);
+		assertThat(List.of(value.get() != null, number.get() != 0, tree.get("/a").isPresent()))
+			.containsOnly(level < FeatureLevel.KEPT_DEADLINES);
+	}
+
+	@Test
+	void nearCacheForgetsAnUpdatedEntryAtItsDeadline() {
+		assertThat(survives(FeatureLevel.KEPT_DEADLINES, OPTIONS.withNearCache(10), (map) -> map.replace("a", 2)))
+			.isFalse();
 	}
 
 	private static boolean survives(int level, MapOptions<String, Integer> options,

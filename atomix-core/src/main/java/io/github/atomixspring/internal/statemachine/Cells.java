@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.MapMessages;
@@ -127,18 +128,11 @@ final class Cells {
 		}
 	}
 
-	Result update(Bytes key, byte @Nullable [] value, long timeToLive, Condition condition, boolean wantOld,
-			Context context) {
-		return update(key, value, timeToLive, false, condition, wantOld, context);
-	}
-
 	/**
 	 * Writes or removes a cell if a condition holds.
-	 * @param keepDeadline whether a present cell keeps its deadline if the write has no
-	 * time to live
 	 */
-	Result update(Bytes key, byte @Nullable [] value, long timeToLive, boolean keepDeadline, Condition condition,
-			boolean wantOld, Context context) {
+	Result update(Bytes key, byte @Nullable [] value, long timeToLive, Condition condition, boolean wantOld,
+			Context context) {
 		Result.Failure refusal = refusal(timeToLive);
 		if (refusal != null) {
 			return refusal;
@@ -153,6 +147,8 @@ final class Cells {
 		if (!holds) {
 			return new Result.Updated(false, oldValue, oldVersion, oldVersion);
 		}
+		// Only a write with a condition builds on the cell. Any other starts anew.
+		boolean keepDeadline = condition.kind() != Condition.ALWAYS && context.level() >= FeatureLevel.KEPT_DEADLINES;
 		long deadline = (keepDeadline && timeToLive == 0 && old != null) ? old.deadline
 				: Service.deadline(timeToLive, context);
 		long version = (value != null) ? putUntil(key, value, deadline, context) : 0;

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -28,8 +29,8 @@ import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a number. Additions keep its time to live; a set without one
- * ends it.
+ * The replicated state of a number. Additions and conditional writes keep its deadline,
+ * and a set starts anew.
  */
 final class LongService extends PublishingService {
 
@@ -67,7 +68,9 @@ final class LongService extends PublishingService {
 		if (command instanceof LongMessages.CompareAndSet compareAndSet) {
 			boolean equal = compareAndSet.expected() == old;
 			if (equal) {
-				setDeadline(0, context);
+				if (context.level() < FeatureLevel.KEPT_DEADLINES) {
+					setDeadline(0, context);
+				}
 				change(compareAndSet.value(), false, context);
 			}
 			return new LongMessages.Updated(equal, old, this.value);

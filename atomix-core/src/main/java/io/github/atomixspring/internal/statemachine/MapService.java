@@ -22,8 +22,6 @@ import java.util.NavigableMap;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.Condition;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -51,11 +49,8 @@ class MapService extends CellService {
 	@Override
 	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof MapMessages.Update update) {
-			// Only a write with a condition builds on the entry. Any other starts anew.
-			boolean keepDeadline = update.condition().kind() != Condition.ALWAYS
-					&& context.level() >= FeatureLevel.KEPT_DEADLINES;
 			return cells().update(resolve(KeyForms.at(forms, 0, update.key())), update.value(),
-					timeToLive(update.timeToLive()), keepDeadline, update.condition(), update.wantOld(), context);
+					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
 		if (command instanceof MapMessages.PutAll putAll) {
 			Result.Failure refusal = Cells.refusal(putAll.timeToLive());

@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.bucket4j;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -235,9 +236,9 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 			return ((lifeMillis < 0) ? buckets.putIfAbsent(key, value) : buckets.putIfAbsent(key, value, life))
 				.thenApply(Objects::isNull);
 		}
-		long version = stored.get().version();
-		return (lifeMillis < 0) ? buckets.replaceIfVersion(key, version, value)
-				: buckets.replaceIfVersion(key, version, value, life);
+		// Without a time to live, the bucket would keep the deadline of its last write.
+		return buckets.replaceIfVersion(key, stored.get().version(), value,
+				(lifeMillis < 0) ? ChronoUnit.CENTURIES.getDuration() : life);
 	}
 
 	@Override

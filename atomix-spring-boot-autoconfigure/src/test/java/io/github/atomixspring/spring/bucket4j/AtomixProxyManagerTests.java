@@ -33,6 +33,7 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TimeMeter;
 import io.github.bucket4j.TokensInheritanceStrategy;
+import io.github.bucket4j.distributed.BucketProxy;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,17 @@ class AtomixProxyManagerTests {
 				"empty");
 		assertThat(buckets.apply("bought").getAvailableTokens()).isEqualTo(1010);
 		assertThat(manager.getProxyConfiguration("raised")).contains(large);
+	}
+
+	@Test
+	void bucketThatComesToDifferFromANewOneLosesItsDeadline() {
+		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, expiringWhenFull());
+		BucketProxy bucket = manager.getProxy("bought",
+				() -> plan((limit) -> limit.capacity(10).refillGreedy(10, MOMENT)));
+		bucket.tryConsume(1);
+		bucket.forceAddTokens(1000);
+		awaitExpiry(manager);
+		assertThat(bucket.getAvailableTokens()).isEqualTo(1009);
 	}
 
 	private ClientSideConfig expiringWhenFull() {
