@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
+import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.RootCauses;
@@ -116,6 +117,10 @@ final class HeapAdmission {
 	Result.@Nullable Failure refusal(Command command) {
 		if (command instanceof TransactionMessages.Commit commit) {
 			return commit.writes().stream().map(this::refusal).filter(Objects::nonNull).findFirst().orElse(null);
+		}
+		if (command instanceof LockMessages.AcquireAll all) {
+			// The reserve follows the growth of each primitive that has asked it.
+			return all.singly().stream().map(this::refusal).filter(Objects::nonNull).findFirst().orElse(null);
 		}
 		if (command instanceof KeyMigrationMessages.Migrate migrate) {
 			return refusal(migrate.command());

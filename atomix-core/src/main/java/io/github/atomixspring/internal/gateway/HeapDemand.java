@@ -30,7 +30,6 @@ import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.protocol.KeyTypeMessages;
-import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
@@ -88,10 +87,6 @@ record HeapDemand(Purpose purpose, long bytes) {
 		if (command instanceof MapMessages.Update update) {
 			return ofUpdate(update, state);
 		}
-		if (command instanceof LockMessages.AcquireAll all) {
-			return new HeapDemand(Purpose.CLAIMS,
-					all.singly().stream().mapToLong((part) -> creation(part.target(), state) + Footprint.ENTRY).sum());
-		}
 		PrimitiveId target = command.target();
 		if (command instanceof CacheMessages.Write write && write.key() != null && write.value() != null) {
 			return (write.value().length <= storedLength(target, write.key(), state)) ? NOTHING : null;
@@ -106,7 +101,7 @@ record HeapDemand(Purpose purpose, long bytes) {
 		if (command instanceof CounterMapMessages.CompareAndSet set) {
 			return (storedLength(target, set.key(), state) >= 0) ? NOTHING : null;
 		}
-		long creation = creation(target, state);
+		long creation = (state.footprint(target) == 0) ? Footprint.PRIMITIVE + target.name().length() : 0;
 		if (command instanceof Command.Create) {
 			return new HeapDemand(target.isClaim() ? Purpose.CLAIMS : Purpose.OTHER, creation);
 		}
@@ -123,10 +118,6 @@ record HeapDemand(Purpose purpose, long bytes) {
 		}
 		long tasks = ofTasks(command);
 		return (tasks > 0) ? new HeapDemand(Purpose.TASKS, creation + tasks) : null;
-	}
-
-	private static long creation(PrimitiveId target, ReplicatedState state) {
-		return (state.footprint(target) == 0) ? Footprint.PRIMITIVE + target.name().length() : 0;
 	}
 
 	private static @Nullable HeapDemand ofUpdate(MapMessages.Update update, ReplicatedState state) {

@@ -186,6 +186,18 @@ class HeapAdmissionTests {
 	}
 
 	@Test
+	void jointLocksTakeTheRoomOfAllTheirParts() {
+		IntStream.rangeClosed(FeatureLevel.FLOOR + 1, FeatureLevel.JOINT_LOCKS).forEach(this::raise);
+		shortage();
+		assertThat(fill((i) -> new LockMessages.AcquireAll(lock("seat-" + i + "-0").target(),
+				IntStream.range(0, 100)
+					.mapToObj((part) -> new LockMessages.Part(lock("seat-" + i + "-" + part).target(), 1))
+					.toList(),
+				0)))
+			.isBetween(20, 50);
+	}
+
+	@Test
 	void existingLimitsAndJobsGoOnWhenNewOnesHaveNoRoom() {
 		assertAccepted(put("buckets", 1, 50), put("atomix:{jobs}:states", 1, 50));
 		shortage();
