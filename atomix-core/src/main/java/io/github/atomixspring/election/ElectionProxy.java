@@ -163,7 +163,8 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	@Override
 	public WriteGuard guard(long term, BooleanSupplier held) {
-		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held, new PendingWrites());
+		// Terms are rare, so each can afford to take its predecessor for lost.
+		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held, new PendingWrites(), term - 1);
 	}
 
 	@Override

@@ -250,7 +250,9 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	private CompletableFuture<Result> giveBack(Grant grant) {
-		return this.mailbox.submitUntilSent(withdrawal(grant.number()));
+		boolean lost = grant.state() == Grant.State.LOST || grant.pendingWrites().isAbandoned();
+		return this.mailbox.submitUntilSent(new LockMessages.Release(this.id, grant.number(),
+				(lost) ? new LockMessages.Loss(grant.token()) : null));
 	}
 
 	/**
@@ -272,7 +274,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	public WaitList.Answer<Grant> answer(Result result) {
 		LockMessages.Reply reply = (LockMessages.Reply) result;
 		return switch (reply.status()) {
-			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new Grant(reply.token()));
+			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new Grant(reply.token(), reply.loss()));
 			case LockMessages.Reply.QUEUED -> WaitList.Answer.queued();
 			default -> WaitList.Answer.refused();
 		};
@@ -348,7 +350,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 */
 	void onEvent(Event event) {
 		if (event instanceof LockMessages.Granted granted) {
-			this.waits.granted(granted.acquisition(), new Grant(granted.token()));
+			this.waits.granted(granted.acquisition(), new Grant(granted.token(), granted.loss()));
 		}
 		else if (event instanceof LockMessages.Lost lost) {
 			Grant grant = this.held.get(lost.acquisition());
@@ -410,7 +412,10 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 */
 	void close(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
-		List.copyOf(this.held.values()).forEach(this::release);
+		for (Grant grant : List.copyOf(this.held.values())) {
+			grant.pendingWrites().abandon();
+			release(grant);
+		}
 	}
 
 }

@@ -17,6 +17,7 @@
 package io.github.atomixspring.lock;
 
 import io.github.atomixspring.internal.hold.PendingWrites;
+import io.github.atomixspring.internal.protocol.LockMessages.Loss;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Grant {
 
 	private final long token;
+
+	private final long lostToken;
 
 	private final PendingWrites pendingWrites = new PendingWrites();
 
@@ -45,9 +48,11 @@ final class Grant {
 	/**
 	 * Creates a grant.
 	 * @param token the fencing token
+	 * @param loss the recent loss of an earlier holder, or null
 	 */
-	Grant(long token) {
+	Grant(long token, @Nullable Loss loss) {
 		this.token = token;
+		this.lostToken = (loss != null) ? loss.token() : 0;
 	}
 
 	/**
@@ -76,6 +81,10 @@ final class Grant {
 
 	long token() {
 		return this.token;
+	}
+
+	long lostToken() {
+		return this.lostToken;
 	}
 
 	PendingWrites pendingWrites() {

@@ -66,7 +66,7 @@ final class JointRequest {
 		List<Part> all;
 		synchronized (this.parts) {
 			if (this.parts.putIfAbsent(index, part) != null) {
-				return this.answer.handle((tokens, ex) -> ex == null && tokens.tokens().isEmpty())
+				return this.answer.handle((tokens, ex) -> ex == null && tokens.grants().isEmpty())
 					.thenCompose((refused) -> (refused) ? CompletableFuture.completedFuture(REFUSED) : alone.get());
 			}
 			all = (this.parts.size() == this.size && !this.answer.isDone()) ? List.copyOf(this.parts.values()) : null;
@@ -83,8 +83,7 @@ final class JointRequest {
 					}
 				});
 		}
-		return this.answer.thenApply((tokens) -> (tokens.tokens().isEmpty()) ? REFUSED
-				: new Reply(Reply.GRANTED, tokens.tokens().get(index)));
+		return this.answer.thenApply((tokens) -> (tokens.grants().isEmpty()) ? REFUSED : tokens.grants().get(index));
 	}
 
 	/**

@@ -229,7 +229,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 		return new WriteGuard(fencing(), PrimitiveType.LOCK, name(), grant.token(), () -> {
 			Acquisitions present = reference.get();
 			return present != null && present.isHeld(grant);
-		}, grant.pendingWrites());
+		}, grant.pendingWrites(), grant.lostToken());
 	}
 
 	@Override

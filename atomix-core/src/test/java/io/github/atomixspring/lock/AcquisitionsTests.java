@@ -259,6 +259,7 @@ class AcquisitionsTests {
 		this.node.mailbox.execute(() -> this.node.acquisitions.close(() -> new PrimitiveClosedException("Closed")));
 		assertThat(failureOf(wait.outcome())).isInstanceOf(PrimitiveClosedException.class);
 		assertThat(state().held()).isFalse();
+		assertThat(this.other.lock(0).lostToken()).isPositive();
 	}
 
 	// The question of the waiter leaves once the test restores its link.

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
@@ -70,6 +71,22 @@ class LockChainTests {
 		assertThat(acquire(this.locks)).isEqualTo(this.locks).allMatch(DistributedLock::isHeldByCurrentThread);
 		this.cluster.advance(Duration.ofMinutes(2));
 		assertThat(this.others).noneMatch(DistributedLock::isLocked);
+	}
+
+	@Test
+	void holderWhoseClockEndsItsLeaseTellsTheNextOnesOfItsLoss() throws Exception {
+		long token = this.locks.get(1).async().lock(Duration.ofSeconds(100)).join().fencingToken();
+		this.cluster.advance(Duration.ofSeconds(96));
+		assertThat(acquire(this.others, Duration.ZERO)).extracting((lock) -> WriteGuard.of(lock).lostToken())
+			.containsExactly(0L, token, 0L);
+	}
+
+	@Test
+	void chainThatDoesNotWaitEndsBeforeALockOfAnotherPartition() throws Exception {
+		DistributedLock apart = locksOf(new FakeCluster().connect("n1")).get(2);
+		assertThat(acquire(List.of(this.locks.get(0), this.locks.get(1), apart), Duration.ZERO))
+			.isEqualTo(this.locks.subList(0, 2));
+		assertThat(apart.isLocked()).isFalse();
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import java.util.Queue;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.TaskDelivery;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
@@ -65,6 +66,22 @@ class TaskDeliveryTests {
 			frozen.remove().run();
 		}
 		assertThat(this.received).isEmpty();
+	}
+
+	@Test
+	void onlyADeliveryAfterALostConsumerWaitsForItsCommit() {
+		FakeCluster cluster = new FakeCluster();
+		FakeSession lost = cluster.connect("lost");
+		open(lost).consume(EXPLICIT, this.received::add);
+		DistributedTaskQueue<String> other = open(cluster.connect("other"));
+		other.submit("paid");
+		other.consume(EXPLICIT, this.received::add);
+		lost.expire();
+		this.received.getLast().retryAfter(SECOND, new IllegalStateException());
+		cluster.advance(SECOND.multipliedBy(2));
+		assertThat(this.received)
+			.map((task) -> WriteGuard.of(task).lostToken() >= this.received.getFirst().fencingToken())
+			.containsExactly(false, true, false);
 	}
 
 	@Test

@@ -54,6 +54,8 @@ public final class NodeFencing {
 
 	private volatile LockHooks hooks = LockHooks.NONE;
 
+	private volatile FormerHolders formerHolders = FormerHolders.NONE;
+
 	/**
 	 * Describes the node, before it is handed out.
 	 */
@@ -82,6 +84,14 @@ public final class NodeFencing {
 
 	public void setHooks(LockHooks hooks) {
 		this.hooks = hooks;
+	}
+
+	FormerHolders formerHolders() {
+		return this.formerHolders;
+	}
+
+	public void setFormerHolders(FormerHolders formerHolders) {
+		this.formerHolders = formerHolders;
 	}
 
 	public void fenceSharedData(boolean enabled) {

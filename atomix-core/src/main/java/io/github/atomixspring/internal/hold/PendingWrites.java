@@ -29,6 +29,20 @@ public final class PendingWrites {
 
 	private final Set<CompletableFuture<?>> calls = ConcurrentHashMap.newKeySet(1);
 
+	private volatile boolean abandoned;
+
+	/**
+	 * Notes that the grant is going to be given back although its work goes on, so that
+	 * the next holder waits for a commit of that work.
+	 */
+	public void abandon() {
+		this.abandoned = true;
+	}
+
+	public boolean isAbandoned() {
+		return this.abandoned;
+	}
+
 	public void add(CompletableFuture<?> call) {
 		this.calls.add(call);
 		call.whenComplete((result, failure) -> this.calls.remove(call));

@@ -33,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * @param waived tells whether the work has ended the grant in order and goes on without
  * it, as a handler does that acknowledges its own task
  * @param pending the calls for which the release of the grant waits
+ * @param lostToken if an earlier holder may still be committing, at least its token, or
+ * else zero
  */
 public record WriteGuard(NodeFencing node, PrimitiveType type, String name, long token, BooleanSupplier held,
-		BooleanSupplier waived, PendingWrites pending) {
+		BooleanSupplier waived, PendingWrites pending, long lostToken) {
 
 	public WriteGuard(NodeFencing node, PrimitiveType type, String name, long token, BooleanSupplier held,
-			PendingWrites pending) {
-		this(node, type, name, token, held, () -> false, pending);
+			PendingWrites pending, long lostToken) {
+		this(node, type, name, token, held, () -> false, pending, lostToken);
 	}
 
 	/**
@@ -52,7 +54,8 @@ public record WriteGuard(NodeFencing node, PrimitiveType type, String name, long
 	}
 
 	public WriteGuard withHeld(BooleanSupplier newHeld) {
-		return new WriteGuard(this.node, this.type, this.name, this.token, newHeld, this.waived, this.pending);
+		return new WriteGuard(this.node, this.type, this.name, this.token, newHeld, this.waived, this.pending,
+				this.lostToken);
 	}
 
 	/**

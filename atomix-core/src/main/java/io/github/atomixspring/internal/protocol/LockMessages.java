@@ -128,13 +128,13 @@ public final class LockMessages {
 	/**
 	 * The outcome of {@link AcquireAll}.
 	 *
-	 * @param tokens the fencing tokens in the order of the locks, or none
+	 * @param grants the grants in the order of the locks, or none
 	 * @param taken the first lock that was not free, or null if all were granted
 	 */
 	@Kind(351)
-	public record Tokens(List<Long> tokens, @Nullable PrimitiveId taken) implements Result {
+	public record Tokens(List<Reply> grants, @Nullable PrimitiveId taken) implements Result {
 		public Tokens {
-			tokens = List.copyOf(tokens);
+			grants = List.copyOf(grants);
 		}
 
 	}
@@ -144,9 +144,16 @@ public final class LockMessages {
 	 *
 	 * @param target the lock
 	 * @param acquisition the number of the acquisition
+	 * @param loss is present if the holder's work may still go on
 	 */
 	@Kind(6)
-	public record Release(PrimitiveId target, long acquisition) implements Command, Releasing {
+	public record Release(PrimitiveId target, long acquisition,
+			@OmitIfNull @Nullable Loss loss) implements Command, Releasing {
+
+		public Release(PrimitiveId target, long acquisition) {
+			this(target, acquisition, null);
+		}
+
 		public Release {
 			RequiredFields.check(target);
 		}
@@ -187,9 +194,16 @@ public final class LockMessages {
 	 * @param source the lock
 	 * @param acquisition the number of the acquisition
 	 * @param token the fencing token
+	 * @param loss as in {@link Reply}
 	 */
 	@Kind(3)
-	public record Granted(PrimitiveId source, long acquisition, long token) implements Event {
+	public record Granted(PrimitiveId source, long acquisition, long token,
+			@OmitIfNull @Nullable Loss loss) implements Event {
+
+		public Granted(PrimitiveId source, long acquisition, long token) {
+			this(source, acquisition, token, null);
+		}
+
 		public Granted {
 			RequiredFields.check(source);
 		}
@@ -216,9 +230,10 @@ public final class LockMessages {
 	 *
 	 * @param status one of the constants
 	 * @param token the fencing token if granted, else zero
+	 * @param loss is present if a holder may have lost this lock a short time ago
 	 */
 	@Kind(8)
-	public record Reply(int status, long token) implements Result {
+	public record Reply(int status, long token, @OmitIfNull @Nullable Loss loss) implements Result {
 
 		/**
 		 * The lock is held by another and the acquisition does not wait.
@@ -235,6 +250,18 @@ public final class LockMessages {
 		 */
 		public static final int QUEUED = 2;
 
+		public Reply(int status, long token) {
+			this(status, token, null);
+		}
+
+	}
+
+	/**
+	 * That a holder has lost a lock, and may still be committing to a database.
+	 *
+	 * @param token at least the token of that holder
+	 */
+	public record Loss(long token) {
 	}
 
 	/**

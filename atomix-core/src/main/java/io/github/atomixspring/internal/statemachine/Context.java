@@ -45,6 +45,8 @@ interface Context {
 
 	FinishedTasks finishedTasks();
 
+	LostLocks lostLocks();
+
 	/**
 	 * Returns the level of the cluster.
 	 * @return the {@link io.github.atomixspring.internal.protocol.FeatureLevel}

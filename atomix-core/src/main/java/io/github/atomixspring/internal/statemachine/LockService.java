@@ -70,7 +70,7 @@ final class LockService extends Service {
 			return acquire(new Request(session, acquire.acquisition()), acquire.queue(), acquire.lease(), context);
 		}
 		if (command instanceof LockMessages.Release release) {
-			return release(new Request(session, release.acquisition()), context);
+			return release(new Request(session, release.acquisition()), release.loss() != null, context);
 		}
 		if (command instanceof LockMessages.ForceRelease force) {
 			return new Result.Flag(evict(Bytes.of(force.token()), context));
@@ -115,9 +115,7 @@ final class LockService extends Service {
 				return new LockMessages.Tokens(List.of(), part.target());
 			}
 		}
-		List<Long> tokens = new ArrayList<>();
-		parts.forEach((part) -> tokens.add(((LockMessages.Reply) perform.apply(part)).token()));
-		return new LockMessages.Tokens(tokens, null);
+		return new LockMessages.Tokens(parts.stream().map(perform).map(LockMessages.Reply.class::cast).toList(), null);
 	}
 
 	private boolean isHeldBy(Request request) {
@@ -129,13 +127,13 @@ final class LockService extends Service {
 			return ErrorCode.ILLEGAL.failure("The lease must not be negative");
 		}
 		if (this.holder != null && this.holder.request.equals(request)) {
-			return new LockMessages.Reply(LockMessages.Reply.GRANTED, this.holder.token);
+			return granted(this.holder, context);
 		}
 		if (this.waiters.contains(request)) {
 			return new LockMessages.Reply(LockMessages.Reply.QUEUED, 0);
 		}
 		if (this.holder == null) {
-			return new LockMessages.Reply(LockMessages.Reply.GRANTED, grant(request, lease, context).token);
+			return granted(grant(request, lease, context), context);
 		}
 		if (!queue) {
 			return new LockMessages.Reply(LockMessages.Reply.REFUSED, 0);
@@ -147,8 +145,15 @@ final class LockService extends Service {
 		return new LockMessages.Reply(LockMessages.Reply.QUEUED, 0);
 	}
 
-	private Result release(Request request, Context context) {
+	private Result granted(Holder granted, Context context) {
+		return new LockMessages.Reply(LockMessages.Reply.GRANTED, granted.token, context.lostLocks().find(id()));
+	}
+
+	private Result release(Request request, boolean lost, Context context) {
 		if (isHeldBy(request)) {
+			if (lost) {
+				recordLoss(context);
+			}
 			vacate(context);
 			return new LockMessages.Released(LockMessages.Released.RELEASED);
 		}
@@ -169,6 +174,12 @@ final class LockService extends Service {
 		return granted;
 	}
 
+	private void recordLoss(Context context) {
+		if (this.holder != null && context.level() >= FeatureLevel.LOST_LOCKS) {
+			context.lostLocks().add(id(), this.holder.token);
+		}
+	}
+
 	private void vacate(Context context) {
 		Holder old = this.holder;
 		if (old != null) {
@@ -181,7 +192,8 @@ final class LockService extends Service {
 			Request request = next.getKey();
 			this.waiters.remove(request);
 			Holder granted = grant(request, next.getValue(), context);
-			context.send(request.session(), new LockMessages.Granted(id(), request.number(), granted.token));
+			context.send(request.session(),
+					new LockMessages.Granted(id(), request.number(), granted.token, context.lostLocks().find(id())));
 		}
 	}
 
@@ -189,6 +201,7 @@ final class LockService extends Service {
 	void release(long session, Context context) {
 		this.waiters.removeAll(session);
 		if (this.holder != null && this.holder.request.session() == session) {
+			recordLoss(context);
 			vacate(context);
 		}
 	}
@@ -215,6 +228,7 @@ final class LockService extends Service {
 			return false;
 		}
 		context.send(old.request.session(), new LockMessages.Lost(id(), old.request.number(), old.token));
+		recordLoss(context);
 		vacate(context);
 		context.left(id(), old.request.session());
 		return true;
@@ -222,6 +236,7 @@ final class LockService extends Service {
 
 	@Override
 	void destroy(Context context) {
+		recordLoss(context);
 		if (this.holder != null) {
 			Request request = this.holder.request;
 			stopTimer(Bytes.of(this.holder.token), this.holder.deadline, context);

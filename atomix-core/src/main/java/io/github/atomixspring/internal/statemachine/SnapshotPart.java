@@ -28,9 +28,9 @@ import io.github.atomixspring.internal.protocol.Setting;
 /**
  * A part of a snapshot. The order of the parts is {@link State}, {@link Level},
  * {@link KeyMigration}, what was {@linkplain Restored restored}, sessions by id, what is
- * {@linkplain Restoring being restored}, the records of tasks, the durability marks, and
- * for each primitive by id a {@link Primitive} followed by the note of its keys, its
- * chosen limits and the parts of its service.
+ * {@linkplain Restoring being restored}, the records of tasks, the lost locks, the
+ * durability marks, and for each primitive by id a {@link Primitive} followed by the note
+ * of its keys, its chosen limits and the parts of its service.
  */
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
 		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
@@ -39,7 +39,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 		TaskSnapshot.Groups, TaskSnapshot.GroupTurns, BusService.Part, BusService.Messages, LatchService.Part,
 		BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart,
 		GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart,
-		CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part, SnapshotPart.NotedKeys {
+		CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part, SnapshotPart.NotedKeys, LostLocks.Part {
 
 	/**
 	 * The state as a whole.

@@ -96,7 +96,7 @@ class CallerHoldsTests {
 	@Test
 	void holdForSharedDataDoesNotFenceTransactions() {
 		WriteGuard guard = new WriteGuard(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, this.held::get,
-				new PendingWrites());
+				new PendingWrites(), 0);
 		Hold hold = Hold.bound(Hold.TASK, "mails/1", 7, this.held::get, guard);
 		try (Registration bound = CallerHolds.bindForSharedData(hold)) {
 			assertThat(CallerHolds.bound()).isEmpty();

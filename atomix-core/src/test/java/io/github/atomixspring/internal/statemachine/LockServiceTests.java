@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LockMessages.Loss;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -40,8 +41,11 @@ import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link LockService}.
@@ -60,7 +64,7 @@ class LockServiceTests {
 		long first = this.log.open("n1", LONG_TIMEOUT);
 		long second = this.log.open("n2", LONG_TIMEOUT);
 		LockMessages.Tokens granted = (LockMessages.Tokens) this.log.submit(first, all(0, lock(1), lock(2)));
-		assertThat(granted.tokens()).hasSize(2).doesNotHaveDuplicates();
+		assertThat(granted.grants()).hasSize(2).doesNotHaveDuplicates();
 		this.log.restart();
 		this.log.append();
 		assertThat(this.log.submit(first, all(0, lock(1), lock(2)))).isEqualTo(granted);
@@ -68,7 +72,7 @@ class LockServiceTests {
 			.isEqualTo(new LockMessages.Tokens(List.of(), lock(2)));
 		assertThat(((LockMessages.State) this.log.state().read(new LockMessages.Info(LOCK))).held()).isFalse();
 		this.log.close(first);
-		assertThat(((LockMessages.Tokens) this.log.submit(second, all(0, LOCK, lock(2)))).tokens()).hasSize(2);
+		assertThat(((LockMessages.Tokens) this.log.submit(second, all(0, LOCK, lock(2)))).grants()).hasSize(2);
 	}
 
 	@Test
@@ -79,6 +83,90 @@ class LockServiceTests {
 				all(0, locks(1_001))))
 			.allMatch((command) -> this.log.submit(session, command) instanceof Result.Failure);
 		assertThat(this.log.submit(session, all(0, locks(1_000)))).isInstanceOf(LockMessages.Tokens.class);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lease", "force", "session", "destruction", "release" })
+	void grantsAfterALossTellOfItForALimitedTime(String loss) {
+		raiseToJointLocks();
+		long first = this.log.open("n1", LONG_TIMEOUT);
+		long second = this.log.open("n2", LONG_TIMEOUT);
+		long token = tryLock(first, LOCK, 1_000).token();
+		switch (loss) {
+			case "lease" -> this.log.tick(1_000);
+			case "force" -> this.log.submit(second, new LockMessages.ForceRelease(LOCK, token));
+			case "session" -> this.log.close(first);
+			case "destruction" -> this.log.submit(second, new Command.Destroy(LOCK));
+			default -> this.log.submit(first, new LockMessages.Release(LOCK, 1, new Loss(1)));
+		}
+		assertThat(this.log.state().primitiveCount()).isZero();
+		this.log.restart();
+		assertThat(tryLock(second, lock(1), 0).loss()).isNull();
+		assertThat(tryLock(second, LOCK, 0).loss()).isEqualTo(new Loss(token));
+		this.log.submit(second, new LockMessages.Acquire(LOCK, 2, true, 0));
+		this.log.submit(second, new LockMessages.Release(LOCK, 1));
+		assertThat(((LockMessages.Granted) this.log.events(second).getLast()).loss()).isEqualTo(new Loss(token));
+		this.log.submit(second, new LockMessages.Release(LOCK, 2));
+		this.log.tick(LostLocks.MEMORY_MILLIS - 1_000);
+		assertThat(tryLock(second, LOCK, 0).loss()).isEqualTo(new Loss(token));
+		this.log.tick(1_000);
+		assertThat(tryLock(second, LOCK, 0).loss()).isNull();
+	}
+
+	@Test
+	void releaseAndTheEndOfAWaiterAreNoLoss() {
+		raiseToJointLocks();
+		long holder = this.log.open("n1", LONG_TIMEOUT);
+		long waiter = this.log.open("n2", LONG_TIMEOUT);
+		tryLock(holder, LOCK, 0);
+		this.log.submit(waiter, new LockMessages.Acquire(LOCK, 1, true, 0));
+		this.log.submit(waiter, new LockMessages.Release(LOCK, 2, new Loss(1)));
+		this.log.close(waiter);
+		this.log.submit(holder, new LockMessages.Release(LOCK, 1));
+		assertThat(tryLock(holder, LOCK, 0).loss()).isNull();
+	}
+
+	@Test
+	void lossIsNotRecordedBelowItsLevel() {
+		while (this.log.state().level() < FeatureLevel.LOST_LOCKS - 1) {
+			this.log.append(new LogEntry.Raise(this.log.state().level() + 1));
+		}
+		long session = this.log.open("n1", LONG_TIMEOUT);
+		tryLock(session, LOCK, 0);
+		this.log.submit(session, new LockMessages.Release(LOCK, 1, new Loss(1)));
+		assertThat(tryLock(session, LOCK, 0).loss()).isNull();
+	}
+
+	@Test
+	void locksThatShareASlotKeepTheGreatestLostToken() {
+		raiseToJointLocks();
+		long session = this.log.open("n1", LONG_TIMEOUT);
+		// These names have the same hash code.
+		PrimitiveId older = PrimitiveId.of(PrimitiveType.LOCK, "Aa");
+		PrimitiveId newer = PrimitiveId.of(PrimitiveType.LOCK, "BB");
+		tryLock(session, older, 0);
+		long token = tryLock(session, newer, 0).token();
+		this.log.submit(session, new LockMessages.Release(newer, 1, new Loss(1)));
+		this.log.submit(session, new LockMessages.Release(older, 1, new Loss(1)));
+		assertThat(tryLock(session, newer, 0).loss()).isEqualTo(new Loss(token));
+	}
+
+	@Test
+	void refusedJointAcquisitionDependsOnTheLockThatItHasSeen() {
+		long holder = 1;
+		List<Command> performed = new ArrayList<>();
+		LockService taken = new LockService(lock(2));
+		taken.restore(new LockService.Part(new LockService.Claim(holder, 1, 1, 0, 0), List.of()), mock(Context.class));
+		LockService.acquireAll((LockMessages.AcquireAll) all(0, lock(1), lock(2)), holder + 1,
+				(id) -> (id.equals(lock(2))) ? taken : new LockService(id), (part) -> {
+					performed.add(part);
+					return new Result.Done();
+				});
+		assertThat(performed).containsExactly(new LockMessages.Acquire(lock(2), 1, false, 0));
+	}
+
+	private LockMessages.Reply tryLock(long session, PrimitiveId lock, long lease) {
+		return (LockMessages.Reply) this.log.submit(session, new LockMessages.Acquire(lock, 1, false, lease));
 	}
 
 	private void raiseToJointLocks() {

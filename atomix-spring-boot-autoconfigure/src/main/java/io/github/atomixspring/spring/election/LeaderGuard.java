@@ -16,10 +16,13 @@
 
 package io.github.atomixspring.spring.election;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.hold.FormerHolders;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.guard.AdvisedCall;
 import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
@@ -55,7 +58,10 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		Registration work = (leadership != null) ? beginWork(leadership) : null;
 		Decision decision = (leadership != null && work != null) ? new LeaderPermit(this, leadership)
 				: new Rejection(this.guarded, this::notLeader, null);
-		return new Request(CompletableFuture.completedFuture(decision), () -> {
+		// Other methods wait on the thread of their caller.
+		List<Hold> awaited = (decision instanceof LeaderPermit permit
+				&& this.guarded.resultKind() == ResultKind.REACTIVE) ? List.of(permit.argument().hold()) : List.of();
+		return new Request(FormerHolders.awaitAsync(awaited).thenApply((ended) -> decision), () -> {
 			if (work != null) {
 				work.close();
 			}
@@ -117,7 +123,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 
 		@Override
 		public Registration bind() {
-			return this.argument.bind();
+			return this.argument.bindAtOnce();
 		}
 
 		@Override
@@ -132,6 +138,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 			Invoker call = () -> OuterGrants.proceed(invocation, check);
 			try (Registration binding = bind()) {
 				this.guard.joinTransactions.accept(invocation);
+				this.argument.awaitFormerLeader();
 				CurrentRows.bypassCache();
 				return (this.guard.isRevocable()) ? proceedUntilRevoked(call) : call.invoke();
 			}

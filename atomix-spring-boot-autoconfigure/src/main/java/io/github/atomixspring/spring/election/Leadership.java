@@ -16,9 +16,12 @@
 
 package io.github.atomixspring.spring.election;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.FormerHolders;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -145,14 +148,29 @@ public final class Leadership {
 	 * for example of a worker thread to which the work was handed. It also becomes the
 	 * {@link Fence} of the transactions that the thread begins afterwards, and those
 	 * bypass the second-level cache of JPA for mutable entities. The thread's writes to
-	 * shared data are fenced too.
+	 * shared data are fenced too. The first call of a term waits for a commit of the
+	 * former leader that is still running.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
-		Registration bound = ThreadLocals.bind(current, this);
+		awaitFormerLeader();
+		return bindAtOnce();
+	}
+
+	void awaitFormerLeader() {
+		FormerHolders.await(List.of(hold()), () -> false);
+	}
+
+	Hold hold() {
 		BooleanSupplier held = () -> this.candidacy.excludesOthers(this.term);
+		return Hold.bound("election", election(), this.term, held, this.candidacy.guard(this.term, held));
+	}
+
+	Registration bindAtOnce() {
+		Registration bound = ThreadLocals.bind(current, this);
+		Hold hold = hold();
 		Registration scope = new WorkScope(
-				new Grant("election", election(), this.term, held, true, true, this.candidacy.guard(this.term, held)))
+				new Grant(hold.kind(), hold.name(), this.term, hold.held(), true, true, hold.guard()))
 			.bind();
 		return () -> {
 			scope.close();

@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
@@ -113,6 +114,22 @@ final class FencedTransaction {
 			.stream()
 			.filter((lock) -> lock.token() == fence.token() && lock.name().equals(fence.name()))
 			.forEach(this.kept::add);
+	}
+
+	/**
+	 * Returns the rows of the calling thread's transactions that wait for the former
+	 * holders of a fence, or have done so.
+	 */
+	static List<Rows> fencedBy(Fence fence) {
+		List<Rows> found = new ArrayList<>(0);
+		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
+			if (open.rows.contains(row(fence)) || Stream.of(open.borrowed.keySet(), open.deferred.keySet())
+				.flatMap(Set::stream)
+				.anyMatch((other) -> row(other).equals(row(fence)))) {
+				found.add(open.database);
+			}
+		}
+		return found;
 	}
 
 	KeptLocks kept() {

@@ -19,10 +19,12 @@ package io.github.atomixspring.spring.fencing;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,25 @@ final class LeaderTerms {
 	 * stores the term itself, or meets the same failure.
 	 */
 	void store(Fence fence) {
+		Term term = begin(fence);
+		if (term.await(term.connected, CONNECTION_WAIT)) {
+			term.await(term.ended, ROW_WAIT);
+		}
+	}
+
+	/**
+	 * Begins to store the term, unless that has been done.
+	 */
+	FormerCommits.Attempt attempt(Fence fence) {
+		Term term = begin(fence);
+		return new FormerCommits.Attempt(term.connected, term.ended.thenRun(() -> {
+			if (term.failure != null) {
+				throw new CompletionException(term.failure);
+			}
+		}));
+	}
+
+	private Term begin(Fence fence) {
 		Term created = new Term(fence.token());
 		Term term = register(fence, created);
 		if (term == created) {
@@ -61,14 +82,13 @@ final class LeaderTerms {
 				.whenComplete((result, failure) -> {
 					if (failure != null) {
 						logger.debug("The term of the " + fence + " cannot be stored in advance", failure);
+						term.failure = AtomixException.unwrap(failure);
 						this.terms.remove(fence.name(), term);
 					}
 					term.end();
 				});
 		}
-		if (term.await(term.connected, CONNECTION_WAIT)) {
-			term.await(term.ended, ROW_WAIT);
-		}
+		return term;
 	}
 
 	/**
@@ -105,6 +125,8 @@ final class LeaderTerms {
 		private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
 		private volatile @Nullable String place;
+
+		private volatile @Nullable Throwable failure;
 
 		Term(long token) {
 			this.token = token;

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.Hold;
@@ -147,6 +148,11 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 	@Override
 	public void probe() {
 		this.table.probe();
+	}
+
+	@Override
+	public Optional<Runnable> waitForFormerHolders(List<Hold> holds) {
+		return this.table.formerCommits().waitFor(holds);
 	}
 
 	private record JdbcRows(FenceTable table, @Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens,

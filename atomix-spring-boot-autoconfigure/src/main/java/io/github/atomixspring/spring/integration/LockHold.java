@@ -232,6 +232,10 @@ final class LockHold {
 	synchronized void abandon() {
 		if (!this.ended) {
 			end();
+			WriteGuard guard = guard();
+			if (guard != null) {
+				guard.pending().abandon();
+			}
 			this.handle.unlock();
 		}
 	}

@@ -30,10 +30,12 @@ import org.aopalliance.intercept.MethodInvocation;
  *
  * @param entities keeps them current
  * @param separate tells whether a call suspends the transaction of its caller
+ * @param beginsTransaction tells whether a call begins a transaction that may write
  * @since 0.1.0
  * @hidden
  */
-public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate) {
+public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate,
+		Predicate<MethodInvocation> beginsTransaction) {
 
 	void beforeWait() {
 		this.entities.beforeWait();
@@ -44,7 +46,8 @@ public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocatio
 	 * @return what the same thread closes when the call has ended
 	 */
 	Registration begin(MethodInvocation invocation, List<Hold> locks, Grant grant) {
-		return new LockedWork(this.entities, this.separate.test(invocation), true, invocation.getArguments())
+		return new LockedWork(this.entities, this.separate.test(invocation), true,
+				() -> this.beginsTransaction.test(invocation), invocation.getArguments())
 			.begin(locks, grant);
 	}
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.work.Grant;
@@ -189,6 +190,12 @@ public final class HeldLock {
 			fences.forEach(Registration::close);
 			bound.close();
 		};
+	}
+
+	List<Hold> holds() {
+		return locks().stream()
+			.map((lock) -> Hold.bound(Hold.LOCK, lock.name, lock.fencingToken, lock.hold, lock.guard))
+			.toList();
 	}
 
 	@Override

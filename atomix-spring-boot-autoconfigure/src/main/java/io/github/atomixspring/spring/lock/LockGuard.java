@@ -25,13 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
-import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
@@ -45,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  * thread. A method that returns a plain value uses {@link ThreadLocks} instead.
  *
  * @param names the locks of this call, in the order in which all callers take them
- * @param acquisition acquires one lock, or null to ask the cluster for several at once
+ * @param transaction keeps the locks, or null if the call takes part in none
  */
-record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition acquisition) implements Guard {
+record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction transaction) implements Guard {
 
 	LockGuard(LockedMethod method, List<String> names) {
 		this(method, names, null);
@@ -61,8 +62,15 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 	@Override
 	public Request request(MethodInvocation invocation) {
 		Handles handles = new Handles(this);
-		handles.acquireRest();
-		return new Request(handles.decision, handles::end);
+		handles.acquireAll();
+		return new Request((guarded().resultKind() == ResultKind.REACTIVE)
+				? handles.decision.thenCompose(LockGuard::afterFormerHolders) : handles.decision, handles::end);
+	}
+
+	// Other methods wait on the thread of their caller.
+	private static CompletableFuture<Decision> afterFormerHolders(Decision decision) {
+		List<Hold> holds = (decision instanceof LockPermit permit) ? permit.argument.holds() : List.of();
+		return FormerHolders.awaitAsync(holds).thenApply((ended) -> decision);
 	}
 
 	@Override
@@ -71,12 +79,12 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 	}
 
 	/**
-	 * Acquires a lock for a transaction, or from the one that holds it.
+	 * The transaction of a caller.
 	 */
 	@FunctionalInterface
-	interface Acquisition {
+	interface Transaction {
 
-		CompletableFuture<Optional<LockHandle>> begin(LockedMethod method, DistributedLock lock);
+		TransactionScopedLock find(LockedMethod method, String name);
 
 	}
 
@@ -105,6 +113,32 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 		Handles(LockGuard guard) {
 			this.guard = guard;
 			this.start = guard.method.nanoTime();
+		}
+
+		void acquireAll() {
+			LockedMethod method = this.guard.method;
+			Transaction transaction = this.guard.transaction;
+			if (transaction == null || this.guard.names.size() == 1 || !method.maxWait().isZero()) {
+				acquireRest();
+				return;
+			}
+			CompletableFuture.completedFuture(this.guard.names)
+				.thenCompose((names) -> TransactionScopedLock.acquireTogether(method,
+						names.stream().map((name) -> transaction.find(method, name)).toList()))
+				.whenComplete((taken, ex) -> {
+					if (ex != null) {
+						this.decision.completeExceptionally(AtomixException.unwrap(ex));
+					}
+					else {
+						taken.ifPresentOrElse(this::reject, this::acquireRest);
+					}
+				});
+		}
+
+		private void reject(String taken) {
+			LockedMethod method = this.guard.method;
+			this.decision.complete(new Rejection(method.guarded(), () -> method.notAcquired(taken),
+					method.name().isConstant() ? null : taken));
 		}
 
 		// A loop, because a transaction that holds the locks answers at once, and a
@@ -141,10 +175,10 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 		private List<CompletableFuture<Optional<LockHandle>>> ask(List<String> names) {
 			LockedMethod method = (this.held.isEmpty()) ? this.guard.method
 					: this.guard.method.withWaitSince(this.start);
-			Acquisition one = this.guard.acquisition;
+			Transaction transaction = this.guard.transaction;
 			try {
-				if (one != null) {
-					return List.of(one.begin(method, method.atomix().get().lock(names.get(0))));
+				if (transaction != null) {
+					return List.of(transaction.find(method, names.get(0)).take(method));
 				}
 				this.chain = method.chain(method.locks(names));
 				return method.acquireChain(this.chain);
@@ -168,9 +202,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 			try {
 				Optional<LockHandle> handle = wait.answer.join();
 				if (handle.isEmpty()) {
-					String taken = (this.chain != null) ? this.chain.taken() : wait.name;
-					this.decision.complete(new Rejection(method.guarded(), () -> method.notAcquired(taken),
-							method.name().isConstant() ? null : taken));
+					reject((this.chain != null) ? this.chain.taken() : wait.name);
 					return false;
 				}
 				this.held.add(HeldLock.of(wait.name, handle.get()));
@@ -228,11 +260,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Acquisition 
 
 		@Override
 		public @Nullable Object proceed(MethodInvocation invocation) throws Throwable {
-			List<Hold> holds = this.argument.locks()
-				.stream()
-				.map((lock) -> Hold.bound(Hold.LOCK, lock.name(), lock.fencingToken(), lock::isHeld, null))
-				.toList();
-			return this.method.proceed(invocation, this.argument, holds,
+			return this.method.proceed(invocation, this.argument, this.argument.holds(),
 					(HeldLock.current().isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL);
 		}
 

@@ -90,7 +90,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
 		}
 		EntityRefresher entities = new EntityRefresher(
-				new LockedEntities(method.describe(), method.annotation().refreshEntities()), this::isSeparate);
+				new LockedEntities(method.describe(), method.annotation().refreshEntities()), this::isSeparate,
+				this::beginsWritingTransaction);
 		entities.entities().prepare(beanFactory());
 		return new LockedMethod(method, name, maxWait, lease, entities, this.atomix, this.queue);
 	}

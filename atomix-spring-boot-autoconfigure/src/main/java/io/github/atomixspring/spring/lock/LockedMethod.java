@@ -82,8 +82,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 				&& (transaction == null || !transaction.hasHandle(this, names))) {
 			return new ThreadLocks(method, transaction).invoke(invocation, names);
 		}
-		return ((transaction != null) ? new LockGuard(method, names, transaction::acquire)
-				: new LockGuard(method, names))
+		return ((transaction != null) ? new LockGuard(method, names, transaction::find) : new LockGuard(method, names))
 			.invoke(invocation);
 	}
 

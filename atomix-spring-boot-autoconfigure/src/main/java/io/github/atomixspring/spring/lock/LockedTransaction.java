@@ -18,9 +18,7 @@ package io.github.atomixspring.spring.lock;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -30,8 +28,6 @@ import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
 import io.github.atomixspring.internal.spring.work.TransactionLocks;
-import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.lock.LockQueue.Waiter;
 import org.jspecify.annotations.Nullable;
@@ -121,17 +117,17 @@ final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Acquires a lock for work that can end in another thread. This keeps it until both
-	 * have ended, the work and the transaction.
+	 * Returns a lock for work that can end in another thread. It is kept until both have
+	 * ended, the work and the transaction.
 	 * @param method the method that is called
-	 * @return the handle, or empty if the time ran out
+	 * @throws LockNotAcquiredException if the thread has acquired it for this transaction
 	 */
-	CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
-		Key key = new Key(method.fencing(), lock.name());
+	TransactionScopedLock find(LockedMethod method, String name) {
+		Key key = new Key(method.fencing(), name);
 		if (this.locks.containsKey(key)) {
-			return CompletableFuture.failedFuture(method.notShared(key.name()));
+			throw method.notShared(name);
 		}
-		return this.turns.computeIfAbsent(key, (same) -> new TransactionScopedLock(method, key.name())).take(method);
+		return this.turns.computeIfAbsent(key, (same) -> new TransactionScopedLock(method, name));
 	}
 
 	@Override

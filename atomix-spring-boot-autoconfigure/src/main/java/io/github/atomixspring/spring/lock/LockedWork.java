@@ -17,7 +17,9 @@
 package io.github.atomixspring.spring.lock;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
@@ -34,9 +36,12 @@ import org.jspecify.annotations.Nullable;
  * @param entities keeps the JPA entities of the thread current
  * @param separate whether the work suspends the transaction of its caller
  * @param fenced whether the locks fence the transactions that are open
+ * @param beginsTransaction tells whether the work begins with a transaction that may
+ * write
  * @param arguments the arguments of the work
  */
-record LockedWork(LockedEntities entities, boolean separate, boolean fenced, @Nullable Object[] arguments) {
+record LockedWork(LockedEntities entities, boolean separate, boolean fenced, BooleanSupplier beginsTransaction,
+		@Nullable Object[] arguments) {
 
 	/**
 	 * Prepares the calling thread, which has just acquired locks.
@@ -50,12 +55,16 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, @Nu
 			transaction.ensureNotLost(locks);
 		}
 		this.entities.checkSnapshot(grant, () -> this.separate);
-		// The fence comes before the refresh, because it waits for a former holder that
+		// These two steps come before the refresh, because they wait for a former holder
+		// that
 		// is still committing.
 		if (joins && this.fenced) {
 			OpenTransactions.join(locks.stream()
 				.map((lock) -> new Fence(lock.kind(), lock.name(), lock.token(), lock.held()))
 				.toList());
+		}
+		if (this.fenced && grant != Grant.REENTERED) {
+			FormerHolders.await(locks, this.beginsTransaction);
 		}
 		Registration work = this.entities.refresh(grant, this.arguments, this.separate);
 		// Only now, since the next call would reenter a kept lock, and skip these steps.

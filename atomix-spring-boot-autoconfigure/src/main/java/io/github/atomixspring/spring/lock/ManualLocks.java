@@ -63,7 +63,7 @@ public record ManualLocks(NodeFencing node, LockedEntities entities) implements 
 			if (!hold.refreshesEntities()) {
 				hold.refreshEntitiesWith(this.entities.newRefreshAfterFencing());
 			}
-			new LockedWork(this.entities, false, this.node.fencesTransactions(), new Object[0])
+			new LockedWork(this.entities, false, this.node.fencesTransactions(), () -> false, new Object[0])
 				.begin(List.of(hold), (reentry) ? Grant.REENTERED : Grant.FIRST)
 				.close();
 		}

@@ -16,17 +16,27 @@
 
 package io.github.atomixspring.spring.lock;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.CallerContext;
+import io.github.atomixspring.internal.hold.FormerHolders;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.HierarchicalBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Connects the locks of a context's nodes to its transactions and entities, and applies
@@ -45,6 +55,8 @@ public final class NodeLocking implements BeanPostProcessor, SmartInitializingSi
 	private final @Nullable Boolean sharedData;
 
 	private final BeanFactory beans;
+
+	private final SingletonSupplier<List<FormerHolders>> managers = SingletonSupplier.of(this::findManagers);
 
 	public NodeLocking(Environment environment, BeanFactory beans) {
 		this.sharedData = Binder.get(environment).bind(NodeFencing.PROPERTY, Boolean.class).orElse(null);
@@ -70,9 +82,27 @@ public final class NodeLocking implements BeanPostProcessor, SmartInitializingSi
 	private void configure(Atomix node) {
 		NodeFencing fencing = CallerContext.of(node.session()).fencing();
 		fencing.setHooks(new ManualLocks(fencing, this.entities));
+		fencing.setFormerHolders(this::waitsFor);
 		if (this.sharedData != null) {
 			fencing.fenceSharedData(this.sharedData);
 		}
+	}
+
+	private List<Runnable> waitsFor(List<Hold> holds, BooleanSupplier beginsTransaction) {
+		List<Runnable> waits = new ArrayList<>(0);
+		this.managers.obtain().forEach((known) -> waits.addAll(known.waitsFor(holds, beginsTransaction)));
+		return waits;
+	}
+
+	// Each context only knows its own transaction managers.
+	private List<FormerHolders> findManagers() {
+		Set<FormerHolders> found = new LinkedHashSet<>();
+		BeanFactory next = this.beans;
+		while (next != null) {
+			next.getBeanProvider(FormerHolders.class).forEach(found::add);
+			next = (next instanceof HierarchicalBeanFactory child) ? child.getParentBeanFactory() : null;
+		}
+		return List.copyOf(found);
 	}
 
 }

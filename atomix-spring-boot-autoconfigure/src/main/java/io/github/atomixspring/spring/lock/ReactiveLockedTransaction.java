@@ -18,16 +18,12 @@ package io.github.atomixspring.spring.lock;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.guard.Guard;
 import io.github.atomixspring.internal.spring.guard.ReactiveRunner;
-import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.lock.LockHandle;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -59,7 +55,7 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	 */
 	static Object invoke(MethodInvocation invocation, LockedMethod method, List<String> names) {
 		Mono<Guard> guard = find(method.atomix())
-			.<Guard>map((transaction) -> new LockGuard(method, names, transaction::acquire))
+			.<Guard>map((transaction) -> new LockGuard(method, names, transaction::lock))
 			.defaultIfEmpty(new LockGuard(method, names));
 		return ReactiveRunner.run(method.guarded(), guard, invocation);
 	}
@@ -87,13 +83,8 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 			.orElse(transaction);
 	}
 
-	/**
-	 * Acquires a lock, or takes the next turn if this holds it.
-	 * @param method the method that is called
-	 * @return the handle, or empty if the time ran out
-	 */
-	private CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
-		return this.turns.computeIfAbsent(lock.name(), (key) -> new TransactionScopedLock(method, key)).take(method);
+	private TransactionScopedLock lock(LockedMethod method, String name) {
+		return this.turns.computeIfAbsent(name, (same) -> new TransactionScopedLock(method, name));
 	}
 
 	@Override

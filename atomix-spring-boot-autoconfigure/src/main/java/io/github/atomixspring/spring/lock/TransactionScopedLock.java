@@ -16,7 +16,10 @@
 
 package io.github.atomixspring.spring.lock;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,6 +30,7 @@ import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
@@ -58,6 +62,37 @@ final class TransactionScopedLock {
 		this.scheduler = Schedulers.of(method.atomix().get());
 		this.name = name;
 		this.lock = method.atomix().get().lock(name);
+	}
+
+	/**
+	 * Asks in one step for the locks that the transaction lacks, for a call that does not
+	 * wait. Locks of other partitions are left to {@link #take}.
+	 * @return the name of a lock that was not free, if there is one
+	 */
+	static CompletableFuture<Optional<String>> acquireTogether(LockedMethod caller, List<TransactionScopedLock> locks) {
+		CompletableFuture<Void> turn = new CompletableFuture<>();
+		for (TransactionScopedLock lock : locks) {
+			CompletableFuture<Void> previous = Objects.requireNonNull(lock.last.get());
+			if (!previous.isDone() || !lock.last.compareAndSet(previous, turn)) {
+				turn.complete(null);
+				return CompletableFuture.completedFuture(Optional.of(lock.name));
+			}
+		}
+		return CompletableFuture.completedFuture(locks.stream().filter((lock) -> lock.handle == null).toList())
+			.thenCompose((missing) -> (missing.isEmpty()) ? CompletableFuture.completedFuture(Optional.<String>empty())
+					: acquire(caller, missing))
+			.whenComplete((taken, ex) -> turn.complete(null));
+	}
+
+	private static CompletableFuture<Optional<String>> acquire(LockedMethod caller, List<TransactionScopedLock> locks) {
+		LockChain chain = caller.chain(locks.stream().map((scoped) -> scoped.lock).toList());
+		List<CompletableFuture<Optional<LockHandle>>> answers = caller.acquireChain(chain);
+		CompletableFuture<?>[] kept = new CompletableFuture<?>[answers.size()];
+		Arrays.setAll(kept, (i) -> answers.get(i).thenAccept((granted) -> locks.get(i).handle = granted.orElse(null)));
+		// Only the first answer decides. A later lock that has failed is asked for again.
+		return CompletableFuture.allOf(kept)
+			.handle((ended, ex) -> (answers.getFirst().join().isEmpty()) ? Optional.of(chain.taken())
+					: Optional.empty());
 	}
 
 	/**

@@ -174,6 +174,11 @@ final class LocalRun implements JobRun, WriteGuard.Source {
 			if (this.finished.complete(null)) {
 				logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
 						+ "JobRun.ensureHeld() between its steps");
+				WriteGuard guard = guard();
+				if (guard != null && this.scope.reason() == null) {
+					// Only a commit keeps the run from being given up.
+					guard.pending().abandon();
+				}
 				this.finish.accept(this.scope.isCommitted() ? End.SUCCEEDED : interrupted());
 			}
 		})::close);

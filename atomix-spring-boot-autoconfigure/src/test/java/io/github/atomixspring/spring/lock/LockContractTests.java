@@ -224,7 +224,9 @@ class LockContractTests {
 			cable.cut();
 			try {
 				takeAway();
-				locked(second, next, () -> second.inTransaction(() -> deposit(100)));
+				assertThat(
+						this.threads.submit(() -> locked(second, next, () -> second.inTransaction(() -> deposit(100)))))
+					.succeedsWithin(TIMEOUT);
 			}
 			finally {
 				cable.mend();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
@@ -32,6 +33,7 @@ import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.StaleWriteException;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.value.DistributedLong;
+import io.r2dbc.spi.ConnectionFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +42,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -136,6 +143,65 @@ class SeveralLocksTests {
 		});
 	}
 
+	@Test
+	void callThatDoesNotWaitReentersALaterLockAndKeepsTheOrder() {
+		this.contextRunner.run((context) -> {
+			Seats seats = context.getBean(Seats.class);
+			List<String> held = new ArrayList<>();
+			seats.book(List.of(2), (outer) -> {
+				seats.grab(List.of(1, 2, 3), (inner) -> inner.locks().forEach((part) -> held.add(part.name())));
+				try (LockHandle taken = seat(3).async().lock().join()) {
+					assertThatExceptionOfType(LockNotAcquiredException.class)
+						.isThrownBy(() -> seats.grab(List.of(1, 2, 3), (inner) -> held.clear()))
+						.withMessageContaining("'seat-3'");
+				}
+				assertThat(outer.isHeld()).isTrue();
+				assertThat(seat(1).isLocked()).isFalse();
+			});
+			assertThat(held).containsExactly("seat-1", "seat-2", "seat-3");
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "FUTURE", "MONO" })
+	void callThatDoesNotWaitGetsAllOrNoneForTheTransactionOfItsCaller(Result result) {
+		this.contextRunner.run((context) -> {
+			Seats seats = context.getBean(Seats.class);
+			List<String> events = new ArrayList<>();
+			Consumer<HeldLock> work = (lock) -> events.add(lock.locks().size() + " locks");
+			Function<List<Integer>, Mono<Void>> grab = (numbers) -> Mono
+				.defer(() -> (result == Result.MONO) ? seats.grabOnSubscription(numbers, work)
+						: Mono.just(seats.grabLater(numbers, work)).doOnNext(CompletableFuture::join).then());
+			Runnable look = () -> events.add("seat-1 " + seat(1).isLocked());
+			try (LockHandle taken = seat(4).async().lock().join()) {
+				Mono<Void> calls = grab.apply(List.of(1, 2, 4))
+					.doOnError((ex) -> events.add(ex.getMessage()))
+					.onErrorComplete()
+					.then(Mono.fromRunnable(look))
+					.then(grab.apply(List.of(1, 3)))
+					.then(grab.apply(List.of(1, 2, 3)))
+					.then(Mono.fromRunnable(look));
+				inTransaction(result, calls);
+			}
+			assertThat(events.getFirst()).contains("'seat-4'");
+			assertThat(events.subList(1, events.size())).containsExactly("seat-1 false", "2 locks", "3 locks",
+					"seat-1 true");
+			await().until(() -> IntStream.rangeClosed(1, 3).noneMatch((number) -> seat(number).isLocked()));
+		});
+	}
+
+	private static void inTransaction(Result result, Mono<Void> calls) {
+		if (result == Result.MONO) {
+			TransactionalOperator.create(new R2dbcTransactionManager(ConnectionFactories.get("r2dbc:h2:mem:///seats")))
+				.transactional(calls)
+				.block(TIMEOUT);
+		}
+		else {
+			new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+				.executeWithoutResult((status) -> calls.block(TIMEOUT));
+		}
+	}
+
 	@ParameterizedTest
 	@EnumSource(names = { "VALUE", "FUTURE" })
 	@Tag("full-length")
@@ -188,6 +254,21 @@ class SeveralLocksTests {
 		Mono<Void> bookOnSubscription(List<Integer> numbers, Consumer<HeldLock> work) {
 			book(numbers, work);
 			return Mono.empty();
+		}
+
+		@Locked(lock = "seat-#{#numbers}", maxWait = "0s")
+		void grab(List<Integer> numbers, Consumer<HeldLock> work) {
+			book(numbers, work);
+		}
+
+		@Locked(lock = "seat-#{#numbers}", maxWait = "0s")
+		CompletableFuture<Void> grabLater(List<Integer> numbers, Consumer<HeldLock> work) {
+			return bookLater(numbers, work);
+		}
+
+		@Locked(lock = "seat-#{#numbers}", maxWait = "0s")
+		Mono<Void> grabOnSubscription(List<Integer> numbers, Consumer<HeldLock> work) {
+			return bookOnSubscription(numbers, work);
 		}
 
 		@Locked(lock = "seat-#{#numbers}", maxWait = "1h")

@@ -294,6 +294,13 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		return Libraries.TRANSACTIONS && Propagations.isSeparate(invocation, this.guard);
 	}
 
+	/**
+	 * Returns whether the method begins a transaction that may write, inside this advice.
+	 */
+	protected boolean beginsWritingTransaction(MethodInvocation invocation) {
+		return Libraries.TRANSACTIONS && Propagations.beginsWritingTransaction(invocation, this.guard);
+	}
+
 	@Override
 	public void setBeanFactory(BeanFactory beanFactory) {
 		super.setBeanFactory(beanFactory);

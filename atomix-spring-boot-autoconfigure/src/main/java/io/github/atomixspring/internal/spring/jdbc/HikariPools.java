@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,14 @@ public final class HikariPools {
 
 	public static boolean isClosed(DataSource pool) {
 		return ((HikariDataSource) pool).isClosed();
+	}
+
+	/**
+	 * Returns whether all connections that a pool may have are in use.
+	 */
+	public static boolean isExhausted(DataSource pool) {
+		HikariPoolMXBean state = ((HikariDataSource) pool).getHikariPoolMXBean();
+		return state != null && state.getActiveConnections() >= ((HikariDataSource) pool).getMaximumPoolSize();
 	}
 
 	public static Copy copyForOutbox(DataSource dataSource) {

@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -213,6 +214,9 @@ public final class WorkScope {
 		Runnable probe = this.rowProbe;
 		if (probe != null && !this.entered && !WorkThread.isInTransaction()) {
 			probe.run();
+		}
+		if (this.hold != null && this.grant.fenced()) {
+			FormerHolders.await(List.of(this.hold), () -> false);
 		}
 		ensureNotGivenUp();
 		if (!this.grant.held().getAsBoolean()) {

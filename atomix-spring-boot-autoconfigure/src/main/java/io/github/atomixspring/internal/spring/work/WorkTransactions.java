@@ -122,6 +122,10 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		this.fencing.forEach(Fencing::probe);
 	}
 
+	void addWaitsFor(List<Hold> holds, List<Runnable> waits) {
+		this.fencing.forEach((step) -> step.waitForFormerHolders(holds).ifPresent(waits::add));
+	}
+
 	@Override
 	public void beforeBegin(TransactionExecution execution) {
 		this.fencing.forEach((step) -> step.beforeBegin(execution));
@@ -308,6 +312,14 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		 * Takes the rows that a transaction would need now, and frees them again.
 		 */
 		default void probe() {
+		}
+
+		/**
+		 * Returns what waits for the commits of those who have lost these holds, if the
+		 * calling thread needs that.
+		 */
+		default Optional<Runnable> waitForFormerHolders(List<Hold> holds) {
+			return Optional.empty();
 		}
 
 	}

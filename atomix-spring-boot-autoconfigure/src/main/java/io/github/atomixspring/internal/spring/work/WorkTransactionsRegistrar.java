@@ -16,10 +16,15 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
+
+import io.github.atomixspring.internal.hold.FormerHolders;
+import io.github.atomixspring.internal.hold.Hold;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
@@ -28,7 +33,7 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * Gives each transaction manager its {@link WorkTransactions}. Reactive managers get
  * none, since their transactions belong to no thread.
  */
-public final class WorkTransactionsRegistrar implements BeanPostProcessor {
+public final class WorkTransactionsRegistrar implements BeanPostProcessor, FormerHolders {
 
 	private final Set<WorkTransactions> listeners = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -48,6 +53,18 @@ public final class WorkTransactionsRegistrar implements BeanPostProcessor {
 	 */
 	public void probeRows() {
 		List.copyOf(this.listeners).forEach(WorkTransactions::probeRows);
+	}
+
+	@Override
+	public List<Runnable> waitsFor(List<Hold> holds, BooleanSupplier beginsTransaction) {
+		List<WorkTransactions> managers = List.copyOf(this.listeners);
+		List<Runnable> waits = new ArrayList<>(0);
+		// A transaction waits for the rows itself, but only for those in its own
+		// database.
+		if (managers.size() > 1 || !beginsTransaction.getAsBoolean()) {
+			managers.forEach((manager) -> manager.addWaitsFor(holds, waits));
+		}
+		return waits;
 	}
 
 }
