@@ -97,6 +97,8 @@ public final class Audit implements AutoCloseable {
 		Map<String, Long> figures = new LinkedHashMap<>();
 		figures.put("ordering keys", number(USED_ACCOUNTS));
 		figures.put("tasks through the outbox", number("select count(*) from payment where not direct"));
+		figures.put("rows of the outbox that let others pass",
+				number("select n_tup_upd from pg_stat_user_tables where relname = 'atomix_outbox'"));
 		figures.put("tasks submitted directly", number("select count(*) from payment where direct"));
 		figures.put("tasks that ran after an unconfirmed submission",
 				number("select count(distinct payment) from booking where payment not in (select id from payment)"));

@@ -32,4 +32,14 @@ record Payment(long id, int account) {
 	 */
 	static final int HOT_ACCOUNTS = 5;
 
+	private static final int GROUPS = 20;
+
+	/**
+	 * Returns its group. The payments of the first account alternate between two, since
+	 * an ordering key must also hold across groups.
+	 */
+	String group() {
+		return "branch-" + ((this.account == 0 && this.id % 2 == 0) ? GROUPS - 1 : this.account % GROUPS);
+	}
+
 }

@@ -104,8 +104,10 @@ public class Tellers {
 		long id = Objects.requireNonNull(
 				this.jdbc.queryForObject("insert into payment (account, direct, nanos) values (?, ?, ?) returning id",
 						Long.class, account, direct, System.nanoTime()));
-		this.payments.inOrder("account-" + account)
-			.submit(new Payment(id, account), (direct) ? TaskOptions.now() : TaskOptions.now().afterCommit());
+		Payment payment = new Payment(id, account);
+		this.payments.group(payment.group())
+			.inOrder("account-" + account)
+			.submit(payment, (direct) ? TaskOptions.now() : TaskOptions.now().afterCommit());
 	}
 
 }

@@ -48,6 +48,9 @@ public final class BankProcess implements Conversation.Program {
 		this.context = new SpringApplicationBuilder(BankApplication.class).web(WebApplicationType.NONE)
 			.properties(ShopProcess.properties(config))
 			.properties("atomix.outbox.submit-after-commit=false")
+			// A group whose task is stuck soon fills its share, and others have to pass
+			// its rows.
+			.properties("atomix.task-queues." + BankApplication.QUEUE + ".capacity=40")
 			.properties("bank.prefetch=" + prefetch)
 			.run();
 		this.atomix = this.context.getBean(AtomixReplica.class);
