@@ -188,8 +188,7 @@ final class FormerCommits {
 	}
 
 	// Only that thread has the tenant, and the task that can be postponed instead of
-	// waiting.
-	// But it cannot give up on a pool, so it must not have a connection already.
+	// waiting. But it cannot give up on a pool, so it must not have a connection already.
 	private boolean needsCallingThread() {
 		DataSource source = this.table.dataSource();
 		DataSource target = DataSourceProxies.targetOf(source);

@@ -222,8 +222,8 @@ final class PostgresRows {
 		}
 
 		// A proxy such as RDS Proxy pins a connection whose statement can change a
-		// setting.
-		// So the search path is left alone if the transaction can simply begin again.
+		// setting. So the search path is left alone if the transaction can simply begin
+		// again.
 		private @Nullable Map<String, FenceRows.Stored> send(int timeout, boolean gated) throws SQLException {
 			DefaultSchema schema = PostgresRows.this.database.defaultSchema();
 			List<Long> shown = this.marks.forWait();

@@ -386,8 +386,7 @@ public final class RateLimiter {
 	}
 
 	// Other instances cannot use what is left of a block, and an eviction loses it. So
-	// does
-	// a change of the limit, which may come with each call that brings its own.
+	// does a change of the limit, which may come with each call that brings its own.
 	private int nextBlockSize(Rate ofCall, int demand) {
 		boolean fixed = ofCall.equals(this.rate);
 		if (fixed && this.caches.size() <= FEW_NAMES) {

@@ -56,8 +56,7 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, Boo
 		}
 		this.entities.checkSnapshot(grant, () -> this.separate);
 		// These two steps come before the refresh, because they wait for a former holder
-		// that
-		// is still committing.
+		// that is still committing.
 		if (joins && this.fenced) {
 			OpenTransactions.join(locks.stream()
 				.map((lock) -> new Fence(lock.kind(), lock.name(), lock.token(), lock.held()))
