@@ -19,9 +19,8 @@ package io.github.atomixspring.internal.hold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-
-import io.github.atomixspring.internal.runtime.DaemonThreads;
 
 /**
  * Lets work wait for the database commit of an earlier holder that has lost its grant.
@@ -55,10 +54,10 @@ public interface FormerHolders {
 	/**
 	 * Waits on another thread, if there is anything to wait for.
 	 */
-	static CompletableFuture<Void> awaitAsync(List<Hold> holds) {
+	static CompletableFuture<Void> awaitAsync(List<Hold> holds, Executor executor) {
 		List<Runnable> waits = find(holds, () -> false);
 		return (waits.isEmpty()) ? CompletableFuture.completedFuture(null)
-				: CompletableFuture.runAsync(() -> waits.forEach(Runnable::run), DaemonThreads.PER_TASK);
+				: CompletableFuture.runAsync(() -> waits.forEach(Runnable::run), executor);
 	}
 
 	private static List<Runnable> find(List<Hold> holds, BooleanSupplier beginsTransaction) {

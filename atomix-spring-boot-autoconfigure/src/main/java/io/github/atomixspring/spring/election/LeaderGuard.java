@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.guard.AdvisedCall;
 import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
@@ -61,12 +62,13 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		// Other methods wait on the thread of their caller.
 		List<Hold> awaited = (decision instanceof LeaderPermit permit
 				&& this.guarded.resultKind() == ResultKind.REACTIVE) ? List.of(permit.argument().hold()) : List.of();
-		return new Request(FormerHolders.awaitAsync(awaited).thenApply((ended) -> decision), () -> {
-			if (work != null) {
-				work.close();
-			}
-			return CompletableFuture.completedFuture(null);
-		});
+		return new Request(FormerHolders.awaitAsync(awaited, DaemonThreads.PER_TASK).thenApply((ended) -> decision),
+				() -> {
+					if (work != null) {
+						work.close();
+					}
+					return CompletableFuture.completedFuture(null);
+				});
 	}
 
 	private static @Nullable Registration beginWork(Leadership leadership) {

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
@@ -70,7 +71,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 	// Other methods wait on the thread of their caller.
 	private static CompletableFuture<Decision> afterFormerHolders(Decision decision) {
 		List<Hold> holds = (decision instanceof LockPermit permit) ? permit.argument.holds() : List.of();
-		return FormerHolders.awaitAsync(holds).thenApply((ended) -> decision);
+		return FormerHolders.awaitAsync(holds, DaemonThreads.PER_TASK).thenApply((ended) -> decision);
 	}
 
 	@Override
