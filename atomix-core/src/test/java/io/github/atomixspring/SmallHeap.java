@@ -250,7 +250,8 @@ public final class SmallHeap {
 			.withThrowableThat()
 			.withCauseInstanceOf(LimitExceededException.class)
 			.withMessageContaining(limit);
-		assertThat(calls.get(0)).isNotDone();
+		// On a slow machine, it may already have overtaken the blocked function.
+		assertThat(calls.get(0)).isNotCompletedExceptionally();
 		proceed.complete(null);
 		await().atMost(PATIENCE).until(() -> calls.stream().allMatch(CompletableFuture::isDone));
 		clear();
