@@ -89,12 +89,12 @@ class ReleasedDataIntegrationTests {
 		data.unpack(this.directory);
 		Path empty = Files.createDirectory(this.directory.resolve("empty"));
 		Files.move(this.directory.resolve(ReleasedNode.BACKUP), empty.resolve("atomix.restore"));
-		// Such a restore empties the caches.
-		List<String> expected = data.answers(true)
-			.stream()
-			.map((line) -> line.replaceFirst("^(cached prices: ).*", "$1{}"))
-			.toList();
-		assertAnswers(ReleasedNode.read(empty, data.digests().size()), expected);
+		assertAnswers(ReleasedNode.read(empty, data.digests().size()), withEmptyCaches(data.answers(true)));
+	}
+
+	// A restore at the start leaves their entries out.
+	private static List<String> withEmptyCaches(List<String> answers) {
+		return answers.stream().map((line) -> line.replaceFirst("^(cached prices: ).*", "$1{}")).toList();
 	}
 
 	@ParameterizedTest
@@ -120,7 +120,7 @@ class ReleasedDataIntegrationTests {
 			ReleasedRestoredMember.awaitWaiting(first);
 			assertThat(first.statistics().gateway().serving()).isZero();
 			try (AtomixReplica second = ReleasedRestoredMember.start(members, 1, this.directory.resolve("n2"))) {
-				assertAnswers(ReleasedNode.answers(first), kept.answers());
+				assertAnswers(ReleasedNode.answers(first), withEmptyCaches(kept.answers()));
 				assertThat(second.status().clusterId()).isEqualTo(first.status().clusterId());
 				first.terminate();
 				second.terminate();
