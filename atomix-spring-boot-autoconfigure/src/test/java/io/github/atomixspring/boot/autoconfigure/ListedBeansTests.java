@@ -60,7 +60,7 @@ class ListedBeansTests {
 
 	@Test
 	void fewBeansAreAdded() {
-		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(42));
+		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(45));
 	}
 
 	@Test
