@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.lang.ref.WeakReference;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -44,7 +45,8 @@ final class ThreadEventLoop implements EventLoop {
 
 	private volatile @Nullable ScheduledFuture<?> emptyTask;
 
-	private volatile @Nullable Thread thread;
+	/** Weak, since a thread that has ended would keep its context class loader. */
+	private volatile WeakReference<Thread> thread = new WeakReference<>(null);
 
 	ThreadEventLoop(String name) {
 		this.name = name;
@@ -55,7 +57,7 @@ final class ThreadEventLoop implements EventLoop {
 	private Thread newThread(Runnable worker) {
 		// The thread that happens to start it may carry the context of a request.
 		Thread created = DaemonThreads.named(this.name).newThread(worker);
-		this.thread = created;
+		this.thread = new WeakReference<>(created);
 		return created;
 	}
 
@@ -130,7 +132,7 @@ final class ThreadEventLoop implements EventLoop {
 
 	@Override
 	public boolean isCurrentThread() {
-		return Thread.currentThread() == this.thread;
+		return this.thread.refersTo(Thread.currentThread());
 	}
 
 	@Override
