@@ -139,7 +139,7 @@ class WorkScopeTests {
 		transfer = current;
 		String outcome = current.perform();
 		transfer = null;
-		assertThat(application.entries()).containsExactlyInAnyOrderElementsOf(expectedRows(work, ending));
+		assertThat(application.entries()).containsExactlyInAnyOrderElementsOf(expectedRows(work, ending, transaction));
 		assertThat(outcome).isEqualTo(expectedOutcome(work, ending, transaction));
 		assertThat(current.entered).isEqualTo(ending != Ending.LOST_BEFORE_THE_METHOD);
 		assertThat(current.sawStalePrice).isFalse();
@@ -210,11 +210,12 @@ class WorkScopeTests {
 		return queue.statistics().completed() > completed;
 	}
 
-	private List<String> expectedRows(Work work, Ending ending) {
+	private List<String> expectedRows(Work work, Ending ending, String transaction) {
 		return switch (ending) {
 			case RETURN, TIMEOUT_IN_THE_COMMIT, STOP_IN_THE_COMMIT -> WHOLE;
-			// That is Spring's rule for checked exceptions.
-			case CHECKED -> List.of("debit");
+			// Spring commits after a checked exception. Of this work, only a task is
+			// repeated.
+			case CHECKED -> (work == Work.TASK && transaction.equals("own")) ? NOTHING : List.of("debit");
 			case LOST_IN_THE_METHOD -> (this.fencing || work == Work.LEADER) ? NOTHING : WHOLE;
 			default -> NOTHING;
 		};
