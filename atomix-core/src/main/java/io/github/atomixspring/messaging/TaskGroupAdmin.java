@@ -24,6 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
+import io.github.atomixspring.internal.bridge.CallerTransaction;
+import io.github.atomixspring.internal.bridge.OutboxCall;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
@@ -71,8 +75,20 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 	}
 
 	CompletableFuture<Long> empty(String group) {
-		return answer(this.session.submit(new TaskGroupMessages.CancelAll(this.queue, Subset.ofGroup(check(group)))),
+		Command cancellation = new TaskGroupMessages.CancelAll(this.queue, Subset.ofGroup(check(group)));
+		return answer(cancelRows(group).thenCompose((_) -> this.session.submit(cancellation)),
 				(removed) -> ((Result.Number) removed).value());
+	}
+
+	// The rows that wait in the outbox would otherwise fill the group again.
+	private CompletableFuture<?> cancelRows(String group) {
+		CallerTransaction transaction = CallerContext.of(this.session).transaction();
+		if (transaction == null || TaskGroupMessages.UNGROUPED.equals(group)
+				|| this.session.featureLevel() < FeatureLevel.TASK_GROUPS) {
+			return CompletableFuture.completedFuture(null);
+		}
+		OutboxCall call = OutboxCall.cancellationOfGroup(this.queue.name(), group);
+		return transaction.afterEarlierRows(call, call.waitPolicy());
 	}
 
 	private CompletableFuture<Result> query(int limit, @Nullable String only) {

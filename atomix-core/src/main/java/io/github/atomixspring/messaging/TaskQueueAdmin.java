@@ -206,8 +206,9 @@ public interface TaskQueueAdmin {
 
 	/**
 	 * Cancels the pending, delayed and dead tasks of a group. Running ones go on, but are
-	 * not repeated. Tasks that still wait in the outbox are not affected.
-	 * @return how many tasks were removed
+	 * not repeated. Those that still wait in the outbox are canceled too, unless they
+	 * have no group.
+	 * @return how many tasks this call has removed from the queue
 	 */
 	CompletableFuture<Long> emptyGroup(String queue, String group);
 

@@ -57,7 +57,7 @@ class TaskControlTests {
 
 	private final DistributedTaskQueue<String> queue = open(this.session, "q");
 
-	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session));
+	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session), List::of);
 
 	private final List<Task<String>> received = new ArrayList<>();
 
@@ -101,7 +101,7 @@ class TaskControlTests {
 	void limitsOfRecordsReachTheClusterOnceItsLevelAllows() {
 		FakeCluster old = new FakeCluster(FeatureLevel.TASK_RECORDS - 1);
 		FakeSession node = old.connect("n1");
-		TaskQueueAdmin oldAdmin = new SessionTaskQueueAdmin(Sessions.single(node));
+		TaskQueueAdmin oldAdmin = new SessionTaskQueueAdmin(Sessions.single(node), List::of);
 		TaskQueueOptions<String> options = TaskQueueOptions.of(Codecs.strings());
 		DistributedTaskQueue<String> limited = Messaging.createTaskQueue(node, "q",
 				options.withMaxRecords(2).withRecordRetention(Duration.ofSeconds(2)).withCapacity(5), () -> {

@@ -142,7 +142,7 @@ class TaskDeliveryTests {
 		queue.submit("charge");
 		last().excuse(Duration.ZERO, Duration.ZERO);
 		this.received.get(1).deadLetter(new IllegalStateException());
-		SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(node));
+		SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(node), List::of);
 		assertThat(admin.oldestId("q")).isEqualTo(this.received.get(0).id());
 		admin.retryDead("q").join();
 		assertThat(this.received).map(Task::deliveryCount).containsExactly(1, 2, 1);

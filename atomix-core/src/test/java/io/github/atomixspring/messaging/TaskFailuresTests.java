@@ -46,7 +46,7 @@ class TaskFailuresTests {
 			TaskQueueOptions.of(Codecs.strings()), () -> {
 			});
 
-	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session));
+	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session), List::of);
 
 	private final Exception root = new IOException("disk full");
 

@@ -46,7 +46,7 @@ class TaskGroupAdminTests {
 			TaskQueueOptions.of(Codecs.strings()).withCapacity(20), () -> {
 			});
 
-	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session));
+	private final SessionTaskQueueAdmin admin = new SessionTaskQueueAdmin(Sessions.single(this.session), List::of);
 
 	private final List<Task<String>> received = new ArrayList<>();
 
@@ -125,7 +125,7 @@ class TaskGroupAdminTests {
 	@Test
 	void groupsAreRefusedClearlyBelowTheirLevel() {
 		TaskQueueAdmin old = new SessionTaskQueueAdmin(
-				Sessions.single(new FakeCluster(FeatureLevel.TASK_GROUPS - 1).connect("n1")));
+				Sessions.single(new FakeCluster(FeatureLevel.TASK_GROUPS - 1).connect("n1")), List::of);
 		List.of(old.groups("q", 1), old.pauseGroup("q", "a"), old.resumeGroup("q", "a"), old.emptyGroup("q", "a"))
 			.forEach((call) -> assertThatException().isThrownBy(call::join).withMessageContaining("feature level 10"));
 	}

@@ -131,7 +131,7 @@ class TaskGroupTests {
 
 	@Test
 	void groupGoesThroughAnExport() {
-		TaskTransfer transfer = new SessionTaskQueueAdmin(Sessions.single(this.session));
+		TaskTransfer transfer = new SessionTaskQueueAdmin(Sessions.single(this.session), List::of);
 		this.queue.group("a").submit("grouped");
 		this.queue.submit("plain");
 		transfer.add("copy", transfer.export("q").toList());

@@ -302,6 +302,17 @@ class OutboxGroupTests {
 	}
 
 	@Test
+	void operatorEmptiesTheOutboxTogetherWithTheGroup() {
+		run((app) -> {
+			fill(app, app.queue.group("noisy"));
+			app.commit(() -> app.queue.group("quiet").submit("kept"));
+			app.context.getBean(Atomix.class).taskQueueAdmin().emptyGroup(app.queue.name(), "noisy").join();
+			await().until(() -> rows() == 0);
+			assertThat(pending()).containsExactly("kept");
+		});
+	}
+
+	@Test
 	void cancellationFreesTheKeysOfItsTasks() {
 		run((app) -> {
 			TaskGroup<String> noisy = app.queue.group("noisy");
