@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/boot-versions.sh
 module=atomix-spring-boot-autoconfigure
-tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,NestedArgumentsTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
+tests=${TESTS:-HiddenRowsTests,LoadedRowsTests,LockedEntitiesTests,NestedArgumentsTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
 reports=$module/target/surefire-reports
 
 # The core has none of the tests, so Maven cannot be told to insist on them.

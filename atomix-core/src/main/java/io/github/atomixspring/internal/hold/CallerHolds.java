@@ -137,6 +137,15 @@ public final class CallerHolds {
 	}
 
 	/**
+	 * Returns the greatest token of the calling thread's locks, or 0 if it has none.
+	 */
+	public static long newestLockToken() {
+		return (current.get() != null)
+				? all().stream().filter((hold) -> hold.kind().equals(Hold.LOCK)).mapToLong(Hold::token).max().orElse(0)
+				: 0;
+	}
+
+	/**
 	 * Returns all holds of the calling thread, the bound ones first.
 	 */
 	static List<Hold> all() {

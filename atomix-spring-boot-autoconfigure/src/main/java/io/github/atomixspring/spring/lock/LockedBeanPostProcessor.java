@@ -93,6 +93,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()), this::isSeparate,
 				this::beginsWritingTransaction);
 		entities.entities().prepare(beanFactory());
+		entities.entities().expectLocks();
 		return new LockedMethod(method, name, maxWait, lease, entities, this.atomix, this.queue);
 	}
 

@@ -239,6 +239,7 @@ final class EntityUpdate {
 			}
 		}
 		finally {
+			LoadedRows.forget(this.loaded.entity());
 			restore();
 		}
 		for (int i = this.outdated.nextSetBit(0); i >= 0; i = this.outdated.nextSetBit(i + 1)) {

@@ -16,12 +16,6 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -34,13 +28,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class KnownRows {
 
-	/** Most notes are never asked for, so they get into the index only on demand. */
-	private final List<Note> recent = new ArrayList<>();
-
-	private final Map<Note, Note> index = new HashMap<>();
-
-	/** Is cleared by the next garbage collection. */
-	private WeakReference<Object> sentinel = new WeakReference<>(null);
+	private final WeakNotes<Row> rows = new WeakNotes<>();
 
 	private @Nullable Outcome transaction;
 
@@ -65,7 +53,7 @@ final class KnownRows {
 	 * Lets what is written for the result of a merge also count for the original.
 	 */
 	void merged(Object original, Object result) {
-		Row row = find(result);
+		Row row = this.rows.get(result);
 		if (row != null) {
 			add(original, row);
 		}
@@ -75,7 +63,7 @@ final class KnownRows {
 	}
 
 	@Nullable Object @Nullable [] stateOf(Object entity) {
-		Row row = find(entity);
+		Row row = this.rows.get(entity);
 		return (row != null) ? row.state() : null;
 	}
 
@@ -83,58 +71,17 @@ final class KnownRows {
 	 * Frees the memory, since a transaction of the caller may still refer to this object.
 	 */
 	void clear() {
-		this.recent.clear();
-		this.index.clear();
+		this.rows.clear();
 	}
 
 	private Row rowOf(Object entity) {
-		Row row = find(entity);
+		Row row = this.rows.get(entity);
 		return (row != null) ? row : add(entity, new Row(null));
 	}
 
 	private Row add(Object entity, Row row) {
-		if (this.sentinel.refersTo(null)) {
-			this.sentinel = new WeakReference<>(new Object());
-			this.recent.removeIf(Note::isGone);
-			this.index.keySet().removeIf(Note::isGone);
-		}
-		this.recent.add(new Note(entity, row));
+		this.rows.put(entity, row);
 		return row;
-	}
-
-	private @Nullable Row find(Object entity) {
-		this.recent.forEach((note) -> this.index.computeIfAbsent(note, (first) -> first).row = note.row);
-		this.recent.clear();
-		Note note = this.index.get(new Note(entity, null));
-		return (note != null) ? note.row : null;
-	}
-
-	private static final class Note extends WeakReference<Object> {
-
-		private final int hash;
-
-		private @Nullable Row row;
-
-		Note(Object entity, @Nullable Row row) {
-			super(entity);
-			this.hash = System.identityHashCode(entity);
-			this.row = row;
-		}
-
-		boolean isGone() {
-			return refersTo(null);
-		}
-
-		@Override
-		public boolean equals(@Nullable Object other) {
-			return other == this || (other instanceof Note note && !isGone() && note.refersTo(get()));
-		}
-
-		@Override
-		public int hashCode() {
-			return this.hash;
-		}
-
 	}
 
 	private static final class Row {

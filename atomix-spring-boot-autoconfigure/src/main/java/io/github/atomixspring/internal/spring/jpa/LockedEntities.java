@@ -91,6 +91,17 @@ public final class LockedEntities {
 	}
 
 	/**
+	 * Lets the prepared persistence units note what they load from now on. An application
+	 * without locks is spared that.
+	 */
+	public void expectLocks() {
+		if (this.enabled && !this.listens) {
+			BoundEntityManager.noteRows(this.units);
+			this.listens = true;
+		}
+	}
+
+	/**
 	 * Prepares the wait for a lock. Persistence contexts outside of a transaction return
 	 * their connections to the pool, where the holder may need them.
 	 */
@@ -171,10 +182,7 @@ public final class LockedEntities {
 		if (beans == null || !Libraries.HIBERNATE) {
 			return null;
 		}
-		if (!this.listens) {
-			BoundEntityManager.noteRows(beans);
-			this.listens = true;
-		}
+		expectLocks();
 		return DetachedArguments.guard(this.user, arguments, beans);
 	}
 
