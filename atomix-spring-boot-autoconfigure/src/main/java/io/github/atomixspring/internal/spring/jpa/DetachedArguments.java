@@ -24,6 +24,7 @@ import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.loader.ast.spi.CascadingFetchProfile;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
@@ -126,12 +127,19 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 		return !persister.isVersioned() && persister.isMutable();
 	}
 
-	private static @Nullable Object findStored(SessionImplementor session, EntityPersister persister, Object entity) {
+	/**
+	 * Loads the target of a merge as Hibernate is about to: with an ID of its own, and
+	 * with all to which the merge cascades in one query.
+	 */
+	static @Nullable Object findStored(SessionImplementor session, EntityPersister persister, Object entity) {
 		Object id = persister.getIdentifier(entity, session);
 		if (id == null || Boolean.TRUE.equals(persister.isTransient(entity, session))) {
 			return null;
 		}
-		return Hibernate.unproxy(session.find(persister.getEntityName(), id));
+		Object copy = persister.getIdentifierType().deepCopy(id, persister.getFactory());
+		return Hibernate.unproxy(session.getLoadQueryInfluencers()
+			.fromInternalFetchProfile(CascadingFetchProfile.MERGE,
+					() -> session.find(persister.getEntityName(), copy)));
 	}
 
 }

@@ -34,10 +34,14 @@ import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.MergeContext;
 import org.hibernate.event.spi.MergeEvent;
 import org.hibernate.event.spi.MergeEventListener;
+import org.hibernate.event.spi.PostDeleteEvent;
+import org.hibernate.event.spi.PostDeleteEventListener;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.event.spi.PostUpdateEvent;
 import org.hibernate.event.spi.PostUpdateEventListener;
+import org.hibernate.event.spi.PostUpsertEvent;
+import org.hibernate.event.spi.PostUpsertEventListener;
 import org.hibernate.event.spi.RefreshContext;
 import org.hibernate.event.spi.RefreshEvent;
 import org.hibernate.event.spi.RefreshEventListener;
@@ -49,8 +53,8 @@ import org.hibernate.persister.entity.EntityPersister;
  * changed since. An entity that was saved is forgotten, because the database may have
  * stored other values than it has.
  */
-final class LoadedRows
-		implements PostLoadEventListener, PostUpdateEventListener, RefreshEventListener, MergeEventListener {
+final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener, PostUpsertEventListener,
+		PostDeleteEventListener, RefreshEventListener, MergeEventListener {
 
 	/**
 	 * A session with more entities notes nothing. Notes make a query about 1.2 times as
@@ -75,6 +79,8 @@ final class LoadedRows
 			// A callback of the application may change what was loaded.
 			registry.getEventListenerGroup(EventType.POST_LOAD).prependListener(listener);
 			registry.getEventListenerGroup(EventType.POST_UPDATE).prependListener(listener);
+			registry.getEventListenerGroup(EventType.POST_UPSERT).prependListener(listener);
+			registry.getEventListenerGroup(EventType.POST_DELETE).prependListener(listener);
 			registry.getEventListenerGroup(EventType.REFRESH).prependListener(listener);
 			registry.getEventListenerGroup(EventType.MERGE).prependListener(listener);
 		}
@@ -92,8 +98,11 @@ final class LoadedRows
 		}
 		try {
 			Object entity = event.getEntity();
+			// Hibernate keeps no snapshot of a read-only entity.
+			Object[] snapshot = session.getPersistenceContextInternal().getEntry(entity).getLoadedState();
 			RowChecksum checksum = new RowChecksum(persister);
-			Row row = new Row(checksum.ofId(event.getId()), checksum.of(persister.getValues(entity)),
+			Row row = new Row(checksum.ofId(event.getId()),
+					checksum.of((snapshot != null) ? snapshot : persister.getValues(entity)),
 					CallerHolds.newestLockToken());
 			WeakNotes<Row> notes = stripeOf(entity);
 			synchronized (notes) {
@@ -108,6 +117,16 @@ final class LoadedRows
 
 	@Override
 	public void onPostUpdate(PostUpdateEvent event) {
+		forget(event.getEntity());
+	}
+
+	@Override
+	public void onPostUpsert(PostUpsertEvent event) {
+		forget(event.getEntity());
+	}
+
+	@Override
+	public void onPostDelete(PostDeleteEvent event) {
 		forget(event.getEntity());
 	}
 
@@ -165,12 +184,11 @@ final class LoadedRows
 				|| row.id() != checksum.ofId(id)) {
 			return false;
 		}
-		Object stored = Hibernate.unproxy(session.find(persister.getEntityName(), id));
+		Object stored = DetachedArguments.findStored(session, persister, entity);
 		if (stored == null || stored.getClass() != entity.getClass()) {
 			return false;
 		}
-		// The snapshot is from before callbacks and changes, but has not passed any
-		// getter.
+		// The note of a read-only entity has passed its getters, unlike a snapshot.
 		Object[] snapshot = session.getPersistenceContextInternal().getEntry(stored).getLoadedState();
 		if (snapshot == null || checksum.of(snapshot) == row.checksum()
 				|| checksum.of(persister.getValues(stored)) == row.checksum()) {

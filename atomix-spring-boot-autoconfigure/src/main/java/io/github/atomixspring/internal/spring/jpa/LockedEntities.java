@@ -95,9 +95,8 @@ public final class LockedEntities {
 	 * without locks is spared that.
 	 */
 	public void expectLocks() {
-		if (this.enabled && !this.listens) {
+		if (this.enabled && Libraries.HIBERNATE) {
 			BoundEntityManager.noteRows(this.units);
-			this.listens = true;
 		}
 	}
 
@@ -182,7 +181,11 @@ public final class LockedEntities {
 		if (beans == null || !Libraries.HIBERNATE) {
 			return null;
 		}
-		expectLocks();
+		// A lazy persistence unit did not exist at the start.
+		if (!this.listens) {
+			expectLocks();
+			this.listens = true;
+		}
 		return DetachedArguments.guard(this.user, arguments, beans);
 	}
 

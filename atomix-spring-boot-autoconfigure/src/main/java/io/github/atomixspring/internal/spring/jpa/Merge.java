@@ -60,8 +60,19 @@ record Merge(EntityPersister persister, Object detached, Object target, KnownRow
 		return IntStream.range(0, types.length)
 			.filter((i) -> this.persister.getPropertyUpdateability()[i] && known[i] != UNFETCHED
 					&& stored[i] != UNFETCHED)
-			.allMatch((i) -> loaded.values().mayBeStoredAs(types[i], known[i], stored[i]))
+			.allMatch((i) -> isUnchanged(loaded.values(), types[i], known[i], stored[i]))
 				&& collections().allMatch((collection) -> collection.losesNothing(this.rows));
+	}
+
+	private static boolean isUnchanged(Values values, Type type, @Nullable Object known, @Nullable Object stored) {
+		if (!(type instanceof ComponentType embedded)) {
+			return values.mayBeStoredAs(type, known, stored);
+		}
+		Object[] before = embedded.getPropertyValues(known);
+		Object[] after = embedded.getPropertyValues(stored);
+		return IntStream.range(0, before.length)
+			.filter((i) -> Values.isUpdatable(embedded, i))
+			.allMatch((i) -> isUnchanged(values, embedded.getSubtypes()[i], before[i], after[i]));
 	}
 
 	/**

@@ -66,8 +66,8 @@ record RowChecksum(EntityPersister persister) {
 	/**
 	 * Tells rows apart, also those of different persistence units.
 	 */
-	long ofId(@Nullable Object id) {
-		return System.identityHashCode(this.persister) * FACTOR + of(this.persister.getIdentifierType(), id);
+	long ofId(Object id) {
+		return System.identityHashCode(this.persister) * FACTOR + values().hash(this.persister.getIdentifierType(), id);
 	}
 
 	private long of(Type type, @Nullable Object value) {
@@ -82,11 +82,17 @@ record RowChecksum(EntityPersister persister) {
 			Object[] parts = embedded.getPropertyValues(value);
 			long sum = 0;
 			for (int i = 0; i < parts.length; i++) {
-				sum = sum * FACTOR + of(embedded.getSubtypes()[i], parts[i]);
+				if (Values.isUpdatable(embedded, i)) {
+					sum = sum * FACTOR + of(embedded.getSubtypes()[i], parts[i]);
+				}
 			}
 			return sum;
 		}
-		return (type.isEntityType()) ? FACTOR + new Values(this.persister.getFactory()).hash(type, value) : 0;
+		return (type.isEntityType()) ? FACTOR + values().hash(type, value) : 0;
+	}
+
+	private Values values() {
+		return new Values(this.persister.getFactory());
 	}
 
 }

@@ -39,6 +39,7 @@ import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.metamodel.mapping.EmbeddableMappingType;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.proxy.LazyInitializer;
@@ -66,6 +67,16 @@ record Values(SessionFactoryImplementor factory) {
 	static Stream<Type> flatten(Type type) {
 		return (type instanceof ComponentType embedded) ? Arrays.stream(embedded.getSubtypes()).flatMap(Values::flatten)
 				: Stream.of(type);
+	}
+
+	/**
+	 * Returns whether Hibernate writes a part of an embeddable. The last part of one with
+	 * subtypes is its discriminator, which is no attribute.
+	 */
+	static boolean isUpdatable(ComponentType embedded, int part) {
+		EmbeddableMappingType mapping = embedded.getMappingModelPart().getEmbeddableTypeDescriptor();
+		return part >= mapping.getNumberOfAttributeMappings()
+				|| mapping.getAttributeMapping(part).getAttributeMetadata().isUpdatable();
 	}
 
 	static boolean isLocator(Class<?> type) {

@@ -16,8 +16,12 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import java.io.File;
 import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,13 +34,16 @@ import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Cart;
+import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Line;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
 import org.hibernate.Hibernate;
+import org.hibernate.SessionFactory;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.spi.EventType;
+import org.hibernate.stat.Statistics;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +58,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
@@ -196,6 +206,64 @@ class LoadedRowsTests {
 	}
 
 	@Test
+	void formulaIsNoChangeOfTheRow() {
+		Cart cart = load(false);
+		this.otherHolder.update("DELETE FROM shopper WHERE id = 2");
+		locked(() -> save(cart.deposit()));
+		assertThat(amount()).isOne();
+	}
+
+	@Test
+	void entityThatWasUpsertedIsSaved() {
+		Line line = this.entities.find(Line.class, 1L);
+		line.amount = 7;
+		this.factory.unwrap(SessionFactory.class).inStatelessTransaction((session) -> session.upsert(line));
+		assertSaved(line);
+	}
+
+	@Test
+	void entityThatWasDeletedAndInsertedIsSaved() {
+		assertSaved(this.transaction.execute((status) -> {
+			Line line = this.entities.find(Line.class, 1L);
+			this.entities.remove(line);
+			this.entities.flush();
+			line.amount = 7;
+			this.entities.persist(line);
+			return line;
+		}));
+	}
+
+	@Test
+	void checkOfACascadeTakesNoQueryForEachElement() {
+		this.otherHolder.update("INSERT INTO line (id, amount, cart_id) SELECT x, 0, 1 FROM SYSTEM_RANGE(2, 100)");
+		Cart cart = load(false);
+		Statistics statistics = this.factory.unwrap(SessionFactory.class).getStatistics();
+		statistics.clear();
+		locked(() -> save(cart.deposit()));
+		assertThat(statistics.getPrepareStatementCount()).isLessThan(10);
+	}
+
+	@Test
+	void locksAreExpectedWithoutHibernate() throws Exception {
+		List<URL> urls = new ArrayList<>();
+		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+			if (!entry.contains("hibernate-core")) {
+				urls.add(Path.of(entry).toUri().toURL());
+			}
+		}
+		try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new),
+				ClassLoader.getPlatformClassLoader())) {
+			assertThat(ClassUtils.isPresent(Hibernate.class.getName(), loader)).isFalse();
+			Object locks = loader.loadClass(LockedEntities.class.getName())
+				.getConstructor(String.class, boolean.class)
+				.newInstance("The lock", true);
+			Object beans = loader.loadClass(DefaultListableBeanFactory.class.getName()).getConstructor().newInstance();
+			ReflectionTestUtils.invokeMethod(locks, "prepare", beans);
+			assertThatNoException().isThrownBy(() -> ReflectionTestUtils.invokeMethod(locks, "expectLocks"));
+		}
+	}
+
+	@Test
 	void newObjectOverwritesItsRow() {
 		load(false);
 		Cart cart = new Cart();
@@ -269,6 +337,12 @@ class LoadedRowsTests {
 		});
 		locked(() -> save(cart.deposit()));
 		assertThat(amount()).isEqualTo(101);
+	}
+
+	private void assertSaved(Line line) {
+		line.amount++;
+		locked(() -> this.transaction.executeWithoutResult((status) -> this.entities.merge(line)));
+		assertThat(this.otherHolder.queryForObject("SELECT amount FROM line", Integer.class)).isEqualTo(8);
 	}
 
 	private void assertRefused(Cart cart) {

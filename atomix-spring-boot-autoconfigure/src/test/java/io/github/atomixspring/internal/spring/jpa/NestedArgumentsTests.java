@@ -49,6 +49,7 @@ import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.Version;
 import org.hibernate.Hibernate;
+import org.hibernate.annotations.Formula;
 import org.hibernate.annotations.GeneratedColumn;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.UpdateTimestamp;
@@ -171,7 +172,7 @@ class NestedArgumentsTests {
 		this.outer = this.method.refresh(Grant.FIRST, new Object[] { cart }, false);
 		assertThatRuntimeException()
 			.isThrownBy(() -> nested(Grant.ADDITIONAL, new Line(), () -> this.entities.merge(cart)))
-			.withMessageContaining("Cart with the ID 1");
+			.withMessageContaining("with the ID 1. It came with an argument");
 	}
 
 	@ParameterizedTest
@@ -462,6 +463,9 @@ class NestedArgumentsTests {
 		String city;
 
 		Instant since;
+
+		@Formula("(SELECT COUNT(*) FROM shopper)")
+		Long shoppers;
 
 	}
 
