@@ -29,4 +29,9 @@ public class BankApplication {
 	 */
 	public static final String QUEUE = "payments";
 
+	/**
+	 * The class of its tasks.
+	 */
+	public static final String TASK_TYPE = Payment.class.getName();
+
 }

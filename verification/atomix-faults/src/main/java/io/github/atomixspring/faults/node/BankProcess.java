@@ -48,6 +48,7 @@ public final class BankProcess implements Conversation.Program {
 		this.context = new SpringApplicationBuilder(BankApplication.class).web(WebApplicationType.NONE)
 			.properties(ShopProcess.properties(config))
 			.properties("atomix.outbox.submit-after-commit=false")
+			.properties("atomix.task-queues." + BankApplication.QUEUE + ".type=" + BankApplication.TASK_TYPE)
 			// A group whose task is stuck soon fills its share, and others have to pass
 			// its rows.
 			.properties("atomix.task-queues." + BankApplication.QUEUE + ".capacity=40")
