@@ -26,8 +26,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -226,32 +227,36 @@ public final class SmallHeap {
 	}
 
 	private void asynchronousCallsAreLimited() {
-		assertLastCallIsRefused(28_000, (map) -> map.computeIfAbsent(1, (key) -> new byte[1]), "waiting calls");
-		assertLastCallIsRefused(1800, (map) -> map.merge(1, new byte[10_000], (old, given) -> old), "16777216 bytes");
-		assertLastCallIsRefused(70, (map) -> map.merge(1, new byte[600_000], (old, given) -> old), "large calls");
+		assertLastCallIsRefused(28_000, (map, blocked) -> map.computeIfAbsent(2, (key) -> blocked.apply(new byte[1])),
+				"waiting calls");
+		assertLastCallIsRefused(1800,
+				(map, blocked) -> map.merge(1, new byte[10_000], (old, given) -> blocked.apply(old)), "16777216 bytes");
+		assertLastCallIsRefused(70,
+				(map, blocked) -> map.merge(1, new byte[600_000], (old, given) -> blocked.apply(old)), "large calls");
 	}
 
 	// The calls wait behind an update of their key, so the speed of the member is
-	// irrelevant.
+	// irrelevant. Each function blocks, since some overtake that update after a second.
 	private void assertLastCallIsRefused(int count,
-			Function<AsyncDistributedMap<Integer, byte[]>, CompletableFuture<byte[]>> call, String limit) {
+			BiFunction<AsyncDistributedMap<Integer, byte[]>, UnaryOperator<byte[]>, CompletableFuture<byte[]>> call,
+			String limit) {
 		AsyncDistributedMap<Integer, byte[]> map = this.documents.async();
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		CompletableFuture<Void> proceed = new CompletableFuture<>();
-		this.documents.put(1, new byte[1]);
-		CompletableFuture.runAsync(() -> map.computeIfPresent(1, (key, old) -> {
+		UnaryOperator<byte[]> blocked = (value) -> {
 			begun.complete(null);
 			proceed.join();
-			return old;
-		}));
+			return value;
+		};
+		this.documents.put(1, new byte[1]);
+		CompletableFuture.runAsync(() -> call.apply(map, blocked));
 		begun.join();
-		List<CompletableFuture<byte[]>> calls = Stream.generate(() -> call.apply(map)).limit(count).toList();
+		List<CompletableFuture<byte[]>> calls = Stream.generate(() -> call.apply(map, blocked)).limit(count).toList();
 		assertThat(calls.get(count - 1)).failsWithin(PATIENCE)
 			.withThrowableThat()
 			.withCauseInstanceOf(LimitExceededException.class)
 			.withMessageContaining(limit);
-		// On a slow machine, it may already have overtaken the blocked function.
-		assertThat(calls.get(0)).isNotCompletedExceptionally();
+		assertThat(calls.get(0)).isNotDone();
 		proceed.complete(null);
 		await().atMost(PATIENCE).until(() -> calls.stream().allMatch(CompletableFuture::isDone));
 		clear();

@@ -85,7 +85,8 @@ class LoadedRowsTests {
 
 	private final LockedEntities locks = prepare(this.factory);
 
-	private long token;
+	/** Above those of the locks that earlier tests of this thread have lost. */
+	private long token = CallerHolds.newestLockToken();
 
 	LoadedRowsTests() {
 		this.locks.expectLocks();
