@@ -16,9 +16,6 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 
 import jakarta.persistence.EntityManagerFactory;
@@ -27,7 +24,6 @@ import org.apache.commons.logging.LogFactory;
 import org.hibernate.Hibernate;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.InitializeCollectionEvent;
 import org.hibernate.event.spi.InitializeCollectionEventListener;
@@ -45,29 +41,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the {@link KnownRows} of a locked method what its thread loads and saves. A
- * persistence unit gets this listener with the first lock.
+ * persistence unit gets this listener once locks are expected.
  */
 final class KnownRowsListener implements PostLoadEventListener, InitializeCollectionEventListener,
 		PostInsertEventListener, PostUpdateEventListener, MergeEventListener {
 
 	private static final Log logger = LogFactory.getLog(KnownRowsListener.class);
 
-	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
+	private static final ListeningUnits units = new ListeningUnits();
 
 	private KnownRowsListener() {
 	}
 
-	static synchronized void register(EntityManagerFactory unit) {
-		if (unit instanceof SessionFactoryImplementor factory && factories.add(factory)) {
+	static void register(EntityManagerFactory unit) {
+		units.add(unit, (registry) -> {
 			KnownRowsListener listener = new KnownRowsListener();
-			EventListenerRegistry registry = factory.getEventListenerRegistry();
 			// A callback of the application may change what was loaded.
 			registry.getEventListenerGroup(EventType.POST_LOAD).prependListener(listener);
 			registry.getEventListenerGroup(EventType.INIT_COLLECTION).appendListener(listener);
 			registry.getEventListenerGroup(EventType.POST_INSERT).prependListener(listener);
 			registry.getEventListenerGroup(EventType.POST_UPDATE).prependListener(listener);
 			registry.getEventListenerGroup(EventType.MERGE).appendListener(listener);
-		}
+		});
 	}
 
 	@Override

@@ -16,10 +16,7 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
@@ -27,9 +24,7 @@ import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.hibernate.Hibernate;
-import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
-import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.MergeContext;
 import org.hibernate.event.spi.MergeEvent;
@@ -64,7 +59,7 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 
 	private static final Log logger = LogFactory.getLog(LoadedRows.class);
 
-	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
+	private static final ListeningUnits units = new ListeningUnits();
 
 	/** Each has its own monitor, so that threads which load seldom meet. */
 	private static final List<WeakNotes<Row>> stripes = Stream.generate(WeakNotes<Row>::new).limit(16).toList();
@@ -72,10 +67,9 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 	private LoadedRows() {
 	}
 
-	static synchronized void register(EntityManagerFactory unit) {
-		if (unit instanceof SessionFactoryImplementor factory && factories.add(factory)) {
+	static void register(EntityManagerFactory unit) {
+		units.add(unit, (registry) -> {
 			LoadedRows listener = new LoadedRows();
-			EventListenerRegistry registry = factory.getEventListenerRegistry();
 			// A callback of the application may change what was loaded.
 			registry.getEventListenerGroup(EventType.POST_LOAD).prependListener(listener);
 			registry.getEventListenerGroup(EventType.POST_UPDATE).prependListener(listener);
@@ -83,7 +77,7 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 			registry.getEventListenerGroup(EventType.POST_DELETE).prependListener(listener);
 			registry.getEventListenerGroup(EventType.REFRESH).prependListener(listener);
 			registry.getEventListenerGroup(EventType.MERGE).prependListener(listener);
-		}
+		});
 	}
 
 	@Override
@@ -98,11 +92,10 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 		}
 		try {
 			Object entity = event.getEntity();
-			// Hibernate keeps no snapshot of a read-only entity.
-			Object[] snapshot = session.getPersistenceContextInternal().getEntry(entity).getLoadedState();
+			LoadedEntity loaded = new LoadedEntity(session, entity,
+					session.getPersistenceContextInternal().getEntry(entity));
 			RowChecksum checksum = new RowChecksum(persister);
-			Row row = new Row(checksum.ofId(event.getId()),
-					checksum.of((snapshot != null) ? snapshot : persister.getValues(entity)),
+			Row row = new Row(checksum.ofId(event.getId()), checksum.of(loaded.knownState()),
 					CallerHolds.newestLockToken());
 			WeakNotes<Row> notes = stripeOf(entity);
 			synchronized (notes) {
@@ -173,9 +166,7 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 		onMerge(event);
 	}
 
-	// The next flush fails and not the merge, since deleting a detached entity begins
-	// with
-	// one.
+	// Only the flush fails, since deleting a detached entity also begins with a merge.
 	private static boolean refuseIfChanged(SessionImplementor session, EntityPersister persister, Object entity,
 			Row row) {
 		RowChecksum checksum = new RowChecksum(persister);

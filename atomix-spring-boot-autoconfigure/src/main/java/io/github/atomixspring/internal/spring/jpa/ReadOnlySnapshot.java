@@ -16,17 +16,12 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
-
 import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityEntryExtraState;
-import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.type.Type;
@@ -43,7 +38,7 @@ final class ReadOnlySnapshot implements EntityEntryExtraState {
 
 	private static final Log logger = LogFactory.getLog(ReadOnlySnapshot.class);
 
-	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
+	private static final ListeningUnits units = new ListeningUnits();
 
 	private final @Nullable Object[] state;
 
@@ -56,12 +51,9 @@ final class ReadOnlySnapshot implements EntityEntryExtraState {
 		this.deep = deep;
 	}
 
-	static synchronized void register(EntityManagerFactory unit, boolean deep) {
-		if (unit instanceof SessionFactoryImplementor factory && factories.add(factory)) {
-			factory.getEventListenerRegistry()
-				.getEventListenerGroup(EventType.POST_LOAD)
-				.appendListener((event) -> take(event.getSession(), event.getEntity(), deep));
-		}
+	static void register(EntityManagerFactory unit, boolean deep) {
+		units.add(unit, (registry) -> registry.getEventListenerGroup(EventType.POST_LOAD)
+			.appendListener((event) -> take(event.getSession(), event.getEntity(), deep)));
 	}
 
 	static void take(@Nullable SessionImplementor session, Object entity, boolean deep) {

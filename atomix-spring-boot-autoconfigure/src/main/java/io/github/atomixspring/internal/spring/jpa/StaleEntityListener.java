@@ -17,13 +17,9 @@
 package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
 
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.AutoFlushEvent;
 import org.hibernate.event.spi.AutoFlushEventListener;
 import org.hibernate.event.spi.EventSource;
@@ -48,15 +44,14 @@ import org.hibernate.proxy.HibernateProxy;
 final class StaleEntityListener implements LoadEventListener, AutoFlushEventListener, PersistEventListener,
 		MergeEventListener, FlushEntityEventListener {
 
-	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
+	private static final ListeningUnits units = new ListeningUnits();
 
 	private StaleEntityListener() {
 	}
 
-	static synchronized void register(SessionFactoryImplementor factory) {
-		if (factories.add(factory)) {
+	static void register(SessionFactoryImplementor factory) {
+		units.add(factory, (registry) -> {
 			StaleEntityListener listener = new StaleEntityListener();
-			EventListenerRegistry registry = factory.getEventListenerRegistry();
 			registry.getEventListenerGroup(EventType.LOAD).prependListener(listener);
 			registry.getEventListenerGroup(EventType.AUTO_FLUSH).prependListener(listener);
 			registry.getEventListenerGroup(EventType.PERSIST).prependListener(listener);
@@ -66,7 +61,7 @@ final class StaleEntityListener implements LoadEventListener, AutoFlushEventList
 			registry.getEventListenerGroup(EventType.FLUSH_ENTITY).prependListener(listener);
 			registry.getEventListenerGroup(EventType.FLUSH_ENTITY)
 				.appendListener(StaleEntityListener::afterFlushEntity);
-		}
+		});
 	}
 
 	@Override

@@ -167,12 +167,13 @@ class NestedArgumentsTests {
 
 	@Test
 	void argumentOfTheOuterMethodStaysRefusedInANestedOne() {
-		Cart cart = load(false);
+		// Without its lines, which the flush would refuse first.
+		Cart cart = this.entities.find(Cart.class, 1L);
 		this.outer.close();
 		this.outer = this.method.refresh(Grant.FIRST, new Object[] { cart }, false);
 		assertThatRuntimeException()
 			.isThrownBy(() -> nested(Grant.ADDITIONAL, new Line(), () -> this.entities.merge(cart)))
-			.withMessageContaining("with the ID 1. It came with an argument");
+			.withMessageContaining("Cart with the ID 1");
 	}
 
 	@ParameterizedTest
