@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class KnownRows {
 
-	private final WeakNotes<Row> rows = new WeakNotes<>();
+	private final WeakNotes<Row> rows = new WeakNotes<>(Integer.MAX_VALUE);
 
 	private @Nullable Outcome transaction;
 

@@ -57,12 +57,22 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 	 */
 	static final int MAX_ENTITIES = 250;
 
+	/**
+	 * Notes outlive their entities by one collection, so they get only about 2% of the
+	 * heap. Each takes up to 120 bytes.
+	 */
+	private static final int MAX_NOTES = Math.clamp(Runtime.getRuntime().maxMemory() / 50 / 120, 0, Integer.MAX_VALUE);
+
+	private static final int STRIPES = 16;
+
 	private static final Log logger = LogFactory.getLog(LoadedRows.class);
 
 	private static final ListeningUnits units = new ListeningUnits();
 
 	/** Each has its own monitor, so that threads which load seldom meet. */
-	private static final List<WeakNotes<Row>> stripes = Stream.generate(WeakNotes<Row>::new).limit(16).toList();
+	private static final List<WeakNotes<Row>> stripes = Stream.generate(() -> new WeakNotes<Row>(MAX_NOTES / STRIPES))
+		.limit(STRIPES)
+		.toList();
 
 	private LoadedRows() {
 	}
@@ -205,7 +215,7 @@ final class LoadedRows implements PostLoadEventListener, PostUpdateEventListener
 
 	private static WeakNotes<Row> stripeOf(Object entity) {
 		// The lowest bits choose the bucket within a stripe.
-		return stripes.get((System.identityHashCode(entity) >>> 20) % stripes.size());
+		return stripes.get((System.identityHashCode(entity) >>> 20) % STRIPES);
 	}
 
 	/**

@@ -40,13 +40,28 @@ final class WeakNotes<V> {
 	/** Is cleared by the next garbage collection. */
 	private WeakReference<Object> sentinel = new WeakReference<>(null);
 
+	private final int capacity;
+
+	private int putsSinceSweep;
+
+	WeakNotes(int capacity) {
+		this.capacity = capacity;
+	}
+
+	/**
+	 * Adds a note, unless the capacity is taken by objects that are not yet collected.
+	 */
 	void put(Object key, V value) {
-		if (this.sentinel.refersTo(null)) {
+		// A sentinel that has reached the old generation outlasts many collections.
+		if (this.sentinel.refersTo(null) || ++this.putsSinceSweep == this.capacity) {
 			this.sentinel = new WeakReference<>(new Object());
+			this.putsSinceSweep = 0;
 			this.recent.removeIf(Note::isGone);
 			this.index.keySet().removeIf(Note::isGone);
 		}
-		this.recent.add(new Note<>(key, value));
+		if (this.recent.size() + this.index.size() < this.capacity) {
+			this.recent.add(new Note<>(key, value));
+		}
 	}
 
 	@Nullable V get(Object key) {
