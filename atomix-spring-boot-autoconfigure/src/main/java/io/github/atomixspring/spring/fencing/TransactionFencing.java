@@ -111,10 +111,12 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		InnoDbSnapshot snapshot = (early == null && !fences.isEmpty() && this.mayUseJpa
 				&& LockedEntities.mayHaveEntitiesInTransaction()) ? snapshot() : null;
 		boolean empty = snapshot != null && snapshot.isTransactionEmpty();
+		// The database counts from its last statement, after which this thread may stall.
+		long begun = Schedulers.fallback().nanoTime();
 		transaction.begin();
 		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder) {
-			CheckedTransactions.begunEarly(status, new EarlyBegin(fences.getLast(), holder.getConnection(),
-					this.mayUseJpa, Schedulers.fallback().nanoTime()));
+			CheckedTransactions.begunEarly(status,
+					new EarlyBegin(fences.getLast(), holder.getConnection(), this.mayUseJpa, begun));
 		}
 		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
 		if (snapshot == null || !empty || !transaction.hasRows()) {

@@ -25,6 +25,7 @@ import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,9 +66,7 @@ class IdleTransactionTests {
 				try (Registration bound = new Fence(kind, "idle", jpa ? 2 : 1, () -> true).bind()) {
 					assertThatExceptionOfType(TransactionSystemException.class)
 						.isThrownBy(() -> transactions.executeWithoutResult((status) -> {
-							await().until(() -> application.jdbc()
-								.queryForObject("SELECT COUNT(*) = 0 FROM pg_locks WHERE locktype = 'advisory'",
-										Boolean.class));
+							awaitEndOfFencedSessions(application);
 							application.write(kind);
 						}))
 						.withMessageContainingAll(kind + " 'idle'", "the fence began it",
@@ -76,6 +75,25 @@ class IdleTransactionTests {
 			}
 			assertThat(application.entries()).isEmpty();
 		}
+	}
+
+	@Test
+	void failureSaysSoIfTheThreadHasStalledRightAfterTheFence() throws Exception {
+		String limited = this.url + "&options=-c%20idle_in_transaction_session_timeout=1000";
+		try (WorkApplication application = new WorkApplication(limited, false).start(List.of());
+				Registration bound = new Fence("job", "stalled", 1, () -> awaitEndOfFencedSessions(application))
+					.bind()) {
+			assertThatExceptionOfType(TransactionSystemException.class)
+				.isThrownBy(() -> new TransactionTemplate(application.manager())
+					.executeWithoutResult((status) -> application.write("stalled")))
+				.withMessageContaining("the fence began it");
+		}
+	}
+
+	private static boolean awaitEndOfFencedSessions(WorkApplication application) {
+		return await().until(() -> application.jdbc()
+			.queryForObject("SELECT COUNT(*) = 0 FROM pg_locks WHERE locktype = 'advisory'", Boolean.class),
+				Boolean.TRUE::equals);
 	}
 
 	@ParameterizedTest
