@@ -46,7 +46,7 @@ import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.support.Texts;
 import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.LockTable;
 import io.github.atomixspring.map.CounterMapOptions;
 import io.github.atomixspring.map.DistributedCounterMap;
 import io.github.atomixspring.map.DistributedMap;
@@ -75,6 +75,7 @@ import io.github.atomixspring.value.IdGeneratorOptions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
 import io.github.atomixspring.value.Values;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of one node: one for each name, for as long as it is used.
@@ -94,6 +95,8 @@ final class PrimitiveRegistry {
 	 */
 	private final ReferenceQueue<DistributedPrimitive> collected = new ReferenceQueue<>();
 
+	private final Map<PrimitiveSession, LockTable> locks = new ConcurrentHashMap<>();
+
 	private final ReturningNames returning = new ReturningNames();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
@@ -107,8 +110,21 @@ final class PrimitiveRegistry {
 	}
 
 	DistributedLock lock(String name) {
-		return get(PrimitiveType.LOCK, name, NO_OPTIONS,
-				(session, lock, none, onClose) -> Locks.create(session, lock, onClose));
+		return get(PrimitiveType.LOCK, name, NO_OPTIONS, (session, lock, _, _) -> locksOf(session).lock(lock));
+	}
+
+	/**
+	 * Returns a lock for a caller that does not need the same object each time.
+	 */
+	DistributedLock lockForCall(String name) {
+		check(name);
+		return locksOf(this.sessions.of(name)).lock(name);
+	}
+
+	private LockTable locksOf(PrimitiveSession session) {
+		LockTable table = this.locks.computeIfAbsent(session, LockTable::new);
+		checkOpen();
+		return table;
 	}
 
 	DistributedLeaderElection election(String name) {
@@ -223,10 +239,14 @@ final class PrimitiveRegistry {
 		}
 	}
 
-	private <O> Instance create(PrimitiveType type, PrimitiveId id, O options, Factory<?, O> factory) {
+	private void checkOpen() {
 		if (this.closed.get()) {
 			throw new PrimitiveClosedException("Instance '" + this.sessions.of(0).node() + "' was closed");
 		}
+	}
+
+	private <O> Instance create(PrimitiveType type, PrimitiveId id, O options, Factory<?, O> factory) {
+		checkOpen();
 		Object earlier = this.returning.optionsOf(id);
 		if (earlier != null) {
 			requireSame(type, id.name(), earlier, options);
@@ -236,7 +256,7 @@ final class PrimitiveRegistry {
 		if (earlier != null) {
 			this.returning.returned(id, created);
 		}
-		return new Instance(id, (AbstractPrimitive) created, options, this.collected);
+		return new Instance(id, created, options, this.collected);
 	}
 
 	private void forgetCollected() {
@@ -251,10 +271,11 @@ final class PrimitiveRegistry {
 			if (present != instance) {
 				return present;
 			}
-			instance.subscription.close();
-			// A lock has no options, and a new instance of it costs no call.
-			if (id.type() != PrimitiveType.LOCK.code() && !instance.destroyed.get()) {
-				this.returning.freed(id, instance.options);
+			if (instance.subscription != null) {
+				instance.subscription.close();
+				if (!instance.destroyed.get()) {
+					this.returning.freed(id, instance.options);
+				}
 			}
 			return null;
 		});
@@ -298,6 +319,8 @@ final class PrimitiveRegistry {
 				open.closeWithNode();
 			}
 		}
+		this.locks.values().forEach(LockTable::close);
+		this.instances.keySet().removeIf((id) -> id.type() == PrimitiveType.LOCK.code());
 	}
 
 	/**
@@ -322,17 +345,18 @@ final class PrimitiveRegistry {
 
 		private final Object options;
 
-		private final Registration subscription;
+		/** Null for a lock, whose object has no state. */
+		private final @Nullable Registration subscription;
 
 		private final AtomicBoolean destroyed;
 
-		Instance(PrimitiveId id, AbstractPrimitive primitive, Object options,
+		Instance(PrimitiveId id, DistributedPrimitive primitive, Object options,
 				ReferenceQueue<DistributedPrimitive> queue) {
 			super(primitive, queue);
 			this.id = id;
 			this.options = options;
-			this.subscription = primitive.subscription();
-			this.destroyed = primitive.destroyed();
+			this.subscription = (primitive instanceof AbstractPrimitive own) ? own.subscription() : null;
+			this.destroyed = (primitive instanceof AbstractPrimitive own) ? own.destroyed() : new AtomicBoolean();
 		}
 
 	}

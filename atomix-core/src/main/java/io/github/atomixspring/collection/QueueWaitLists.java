@@ -241,7 +241,7 @@ final class QueueWaitLists {
 		}
 
 		@Override
-		public WaitList.Answer<T> answer(Result result) {
+		public WaitList.Answer<T> answer(PrimitiveId primitive, Result result) {
 			QueueMessages.Reply reply = (QueueMessages.Reply) result;
 			return switch (reply.status()) {
 				case QueueMessages.Reply.GRANTED -> new WaitList.Answer<>(false, false, this.grant.apply(reply));
@@ -252,8 +252,8 @@ final class QueueWaitLists {
 		}
 
 		@Override
-		public Command withdrawal(long number) {
-			return new QueueMessages.Withdraw(QueueWaitLists.this.id, number);
+		public Command withdrawal(PrimitiveId primitive, long number) {
+			return new QueueMessages.Withdraw(primitive, number);
 		}
 
 		@Override

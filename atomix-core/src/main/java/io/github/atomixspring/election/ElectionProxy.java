@@ -25,8 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.TermAwareElection;
-import io.github.atomixspring.internal.hold.PendingWrites;
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Result;
@@ -162,9 +161,16 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	}
 
 	@Override
-	public WriteGuard guard(long term, BooleanSupplier held) {
+	public Hold hold(long term, BooleanSupplier held) {
 		// Terms are rare, so each can afford to take its predecessor for lost.
-		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held, new PendingWrites(), term - 1);
+		return new Hold(Hold.ELECTION, name(), new Hold.Origin(fencing(), type(), name(), term, term - 1)) {
+
+			@Override
+			public boolean isHeld() {
+				return held.getAsBoolean();
+			}
+
+		};
 	}
 
 	@Override

@@ -131,14 +131,14 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	}
 
 	@Override
-	public WaitList.Answer<Sent> answer(Result result) {
+	public WaitList.Answer<Sent> answer(PrimitiveId primitive, Result result) {
 		Sent sent = (Sent) result;
 		return (sent.status() == Sent.QUEUED) ? WaitList.Answer.queued() : WaitList.Answer.granted(sent);
 	}
 
 	@Override
-	public Command withdrawal(long number) {
-		return new GroupMessages.Forget(this.id, number);
+	public Command withdrawal(PrimitiveId primitive, long number) {
+		return new GroupMessages.Forget(primitive, number);
 	}
 
 	@Override

@@ -27,6 +27,8 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.CallerContext;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
@@ -41,8 +43,8 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks one node's requests for one lock, and their grants. The lock's mailbox guards
- * this state.
+ * Tracks the requests of one session for some of its locks, and their grants. One mailbox
+ * guards this state.
  * <p>
  * The cluster measures a lease from the grant, in replicated time, which never runs
  * faster than real time. The holder must consider the lease over before the cluster does.
@@ -53,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * is repeated periodically, so that a long wait does not use up the lease. Each answer
  * that it is still queued advances the moment to the submission of that repetition.
  */
-final class Acquisitions implements WaitList.Protocol<Grant> {
+final class Acquisitions implements WaitList.Protocol<LockGrant> {
 
 	private static final int LEASE_MARGIN = 20;
 
@@ -63,22 +65,22 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final PrimitiveSession session;
 
-	private final PrimitiveId id;
+	private final NodeFencing fencing;
 
 	private final Mailbox mailbox;
 
-	private final WaitList<Grant> waits;
+	private final WaitList<LockGrant> waits;
 
 	private final LongSupplier clock;
 
-	private final Consumer<Grant> lossHandler;
+	private final Consumer<LockGrant> lossHandler;
 
 	/**
 	 * The leases of the waiting requests, by request number.
 	 */
 	private final Map<Long, Lease> leases = new HashMap<>();
 
-	private final Map<Long, Grant> held = new LinkedHashMap<>();
+	private final Map<Long, LockGrant> held = new LinkedHashMap<>();
 
 	/**
 	 * The id of the session to which the events in the mailbox belong. The node may
@@ -88,27 +90,23 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Creates an empty instance.
-	 * @param session the session of the node
-	 * @param id the lock
 	 * @param clock the clock of leases in nanoseconds
 	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
 	 * internal thread
 	 */
-	Acquisitions(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, LongSupplier clock,
-			Consumer<Grant> lossHandler) {
+	Acquisitions(PrimitiveSession session, Mailbox mailbox, LongSupplier clock,
+			Consumer<LockGrant> lossHandler) {
 		this.session = session;
-		this.id = id;
+		this.fencing = CallerContext.of(session).fencing();
 		this.mailbox = mailbox;
-		this.waits = new WaitList<>(session, id, mailbox, this);
+		this.waits = new WaitList<>(session, null, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
-		// A lost grant does not count, because its thread may never unlock.
-		mailbox.retainWhile(() -> !isIdle());
 	}
 
 	/**
 	 * Records the id of the session, unless a change of its state has already done so.
-	 * Called in the mailbox once the lock has subscribed to events.
+	 * Called in the mailbox once the table has subscribed to events.
 	 */
 	void onStart(long id) {
 		if (this.sessionId == 0) {
@@ -120,7 +118,15 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		return this.session;
 	}
 
-	WaitList<Grant> waits() {
+	NodeFencing fencing() {
+		return this.fencing;
+	}
+
+	Mailbox mailbox() {
+		return this.mailbox;
+	}
+
+	WaitList<LockGrant> waits() {
 		return this.waits;
 	}
 
@@ -130,39 +136,43 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param lease the lease in milliseconds, or zero
 	 * @return the acquisition
 	 */
-	Wait<Grant> begin(boolean queue, long lease) {
-		return this.waits
-			.begin((number) -> ask(number, new LockMessages.Acquire(this.id, number, queue, lease), lease));
+	Wait<LockGrant> begin(PrimitiveId lock, boolean queue, long lease) {
+		return this.waits.begin(lock,
+				(number) -> ask(number, new LockMessages.Acquire(lock, number, queue, lease), lease));
 	}
 
 	/**
-	 * Begins an acquisition that is refused unless this lock is free, and an acquisition
+	 * Begins an acquisition that is refused unless its lock is free, and an acquisition
 	 * of another lock has been granted.
 	 */
-	Wait<Grant> beginAfter(Acquisitions other, Wait<Grant> previous, long lease) {
-		return this.waits.beginTentatively((number) -> ask(number,
-				new LockMessages.AcquireNext(this.id, number, lease, other.id, previous.number()), lease));
+	Wait<LockGrant> beginAfter(PrimitiveId lock, Wait<LockGrant> previous, long lease) {
+		return this.waits.beginTentatively(lock, (number) -> ask(number,
+				new LockMessages.AcquireNext(lock, number, lease, previous.primitive(), previous.number()), lease));
 	}
 
 	/**
 	 * Begins an acquisition that is one part of a request for several locks.
 	 */
-	Wait<Grant> beginJointly(JointRequest joint, int index, long lease) {
+	Wait<LockGrant> beginJointly(PrimitiveId lock, JointRequest joint, int index, long lease) {
 		LongFunction<CompletableFuture<Result>> request = (number) -> ask(number,
 				() -> joint
-					.ask(index, new LockMessages.Part(this.id, number),
-							() -> this.session.submit(new LockMessages.Acquire(this.id, number, false, lease)))
-					.whenComplete((result, ex) -> this.mailbox.execute(() -> returnIfAbandoned(number, result))),
+					.ask(index, new LockMessages.Part(lock, number),
+							() -> this.session.submit(new LockMessages.Acquire(lock, number, false, lease)))
+					.whenComplete((result, _) -> this.mailbox.execute(() -> returnIfAbandoned(lock, number, result))),
 				lease);
-		return (index == 0) ? this.waits.begin(request) : this.waits.beginTentatively(request);
+		return (index == 0) ? this.waits.begin(lock, request) : this.waits.beginTentatively(lock, request);
 	}
 
 	// The withdrawal of one part may have left before the joint request did.
-	private void returnIfAbandoned(long number, @Nullable Result result) {
-		if ((result == null || answer(result).grant().isPresent()) && !this.waits.isWanted(number)
+	private void returnIfAbandoned(PrimitiveId lock, long number, @Nullable Result result) {
+		if ((result == null || has(result, LockMessages.Reply.GRANTED)) && !this.waits.isWanted(number)
 				&& !this.held.containsKey(number)) {
-			this.waits.collect(number);
+			this.mailbox.submitUntilSent(withdrawal(lock, number));
 		}
+	}
+
+	private static boolean has(Result result, int status) {
+		return ((LockMessages.Reply) result).status() == status;
 	}
 
 	private CompletableFuture<Result> ask(long number, Command command, long millis) {
@@ -176,7 +186,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		long sent = this.clock.getAsLong();
 		this.leases.computeIfAbsent(number, (key) -> new Lease(millis, sent));
 		return request.get().thenApply((result) -> {
-			if (answer(result).waits()) {
+			if (has(result, LockMessages.Reply.QUEUED)) {
 				this.mailbox.execute(() -> queued(number, sent));
 			}
 			return result;
@@ -196,62 +206,59 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * Releases a grant.
 	 * @return completes when the cluster has released the lock
 	 */
-	CompletableFuture<Void> unlock(Grant grant) {
+	CompletableFuture<Void> unlock(LockGrant grant) {
 		return this.mailbox.start(() -> switch (grant.state()) {
 			case HELD -> releaseUnlessExpired(grant);
-			case LOST -> CompletableFuture.failedFuture(lost(grant));
-			case RELEASED -> CompletableFuture.failedFuture(new NotLockOwnerException(
-					"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was already released"));
+			case LOST, RELEASED -> CompletableFuture.failedFuture(grant.ended());
 		});
 	}
 
 	/**
-	 * Returns whether a grant is lost. If the mailbox has not handled the loss yet, this
-	 * method queues the release, so that it precedes the caller's next request.
+	 * Queues the loss of a grant that has expired.
+	 * @return whether it has
 	 */
-	boolean checkLost(Grant grant) {
-		if (grant.state() != Grant.State.HELD || !hasExpired(grant)) {
-			return grant.state() == Grant.State.LOST;
+	boolean loseIfExpired(LockGrant grant) {
+		boolean expired = hasExpired(grant);
+		if (expired) {
+			this.mailbox.execute(() -> loseIfHeld(grant, reasonByTheClock(grant)));
 		}
-		this.mailbox.execute(() -> loseIfHeld(grant, reasonByTheClock(grant)));
-		return true;
+		return expired;
 	}
 
 	/**
 	 * Returns whether the lease has ended or the session is suspended. The holder can
 	 * notice either before the timer or event that reports it has reached the mailbox.
 	 */
-	private boolean hasExpired(Grant grant) {
+	private boolean hasExpired(LockGrant grant) {
 		return !grant.isWithinLease(this.clock.getAsLong()) || this.session.state() == SessionState.SUSPENDED;
 	}
 
-	private CompletableFuture<Void> releaseUnlessExpired(Grant grant) {
+	private CompletableFuture<Void> releaseUnlessExpired(LockGrant grant) {
 		if (!hasExpired(grant)) {
 			return release(grant);
 		}
 		loseAndGiveBack(grant, reasonByTheClock(grant));
-		return CompletableFuture.failedFuture(lost(grant));
+		return CompletableFuture.failedFuture(grant.lost());
 	}
 
-	private String reasonByTheClock(Grant grant) {
+	String reasonByTheClock(LockGrant grant) {
 		return grant.isWithinLease(this.clock.getAsLong()) ? "the session of this instance is suspended"
 				: "its lease has expired";
 	}
 
-	private CompletableFuture<Void> release(Grant grant) {
+	private CompletableFuture<Void> release(LockGrant grant) {
 		returned(grant.number(), grant);
 		return giveBack(grant).thenAccept((result) -> {
 			if (((LockMessages.Released) result).status() != LockMessages.Released.RELEASED) {
 				this.lossHandler.accept(grant);
-				throw new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
-						+ ": the cluster had already revoked it");
+				throw new LockLostException(grant.describe() + ": the cluster had already revoked it");
 			}
 		});
 	}
 
-	private CompletableFuture<Result> giveBack(Grant grant) {
-		boolean lost = grant.state() == Grant.State.LOST || grant.pendingWrites().isAbandoned();
-		return this.mailbox.submitUntilSent(new LockMessages.Release(this.id, grant.number(),
+	private CompletableFuture<Result> giveBack(LockGrant grant) {
+		boolean lost = grant.state() == LockGrant.State.LOST || grant.granted().isAbandoned();
+		return this.mailbox.submitUntilSent(new LockMessages.Release(grant.lock(), grant.number(),
 				(lost) ? new LockMessages.Loss(grant.token()) : null));
 	}
 
@@ -259,34 +266,28 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * Returns whether a grant is certainly still held. That requires both its lease and
 	 * the session that received it to be valid.
 	 */
-	boolean isHeld(Grant grant) {
-		return grant.state() == Grant.State.HELD && grant.isWithinLease(this.clock.getAsLong()) && this.session.isLive()
+	boolean isHeld(LockGrant grant) {
+		return grant.state() == LockGrant.State.HELD && grant.isWithinLease(this.clock.getAsLong()) && this.session.isLive()
 				&& this.session.id() == grant.session();
 	}
 
-	LockLostException lost(Grant grant) {
-		String reason = grant.reason().isEmpty() ? reasonByTheClock(grant) : grant.reason();
-		return new LockLostException(
-				"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was lost because " + reason);
-	}
-
 	@Override
-	public WaitList.Answer<Grant> answer(Result result) {
+	public WaitList.Answer<LockGrant> answer(PrimitiveId lock, Result result) {
 		LockMessages.Reply reply = (LockMessages.Reply) result;
 		return switch (reply.status()) {
-			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new Grant(reply.token(), reply.loss()));
+			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new LockGrant(this, lock, reply.token(), reply.loss()));
 			case LockMessages.Reply.QUEUED -> WaitList.Answer.queued();
 			default -> WaitList.Answer.refused();
 		};
 	}
 
 	@Override
-	public Command withdrawal(long number) {
-		return new LockMessages.Release(this.id, number);
+	public Command withdrawal(PrimitiveId lock, long number) {
+		return new LockMessages.Release(lock, number);
 	}
 
 	@Override
-	public void granted(long number, Grant grant) {
+	public void granted(long number, LockGrant grant) {
 		grant.granted(number, this.sessionId);
 		this.held.put(number, grant);
 		Lease lease = this.leases.get(number);
@@ -295,7 +296,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		}
 	}
 
-	private void limit(Grant grant, Lease lease) {
+	private void limit(LockGrant grant, Lease lease) {
 		long millis = lease.millis() - Math.max(1, lease.millis() / LEASE_MARGIN);
 		long end = lease.notGrantedBefore() + Duration.ofMillis(millis).toNanos();
 		Duration rest = Duration.ofNanos(Math.max(0, end - this.clock.getAsLong()));
@@ -303,17 +304,17 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	@Override
-	public void returned(long number, Grant grant) {
+	public void returned(long number, LockGrant grant) {
 		if (this.held.remove(number) != null) {
-			grant.end(Grant.State.RELEASED, "it was released");
+			grant.end(LockGrant.State.RELEASED, "it was released");
 		}
 	}
 
 	@Override
-	public void overtaken(long number, @Nullable Grant grant) {
-		Grant own = this.held.get(number);
+	public void overtaken(PrimitiveId lock, long number, @Nullable LockGrant grant) {
+		LockGrant own = this.held.get(number);
 		if (own == null) {
-			this.mailbox.submitUntilSent(withdrawal(number));
+			this.mailbox.submitUntilSent(withdrawal(lock, number));
 		}
 		else if (grant == null || grant.token() != own.token()) {
 			verify(own);
@@ -328,19 +329,19 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		}
 	}
 
-	private void lose(Grant grant, String reason) {
+	private void lose(LockGrant grant, String reason) {
 		this.held.remove(grant.number());
-		grant.end(Grant.State.LOST, reason);
+		grant.end(LockGrant.State.LOST, reason);
 		this.lossHandler.accept(grant);
 	}
 
-	private void loseIfHeld(Grant grant, String reason) {
-		if (grant.state() == Grant.State.HELD) {
+	private void loseIfHeld(LockGrant grant, String reason) {
+		if (grant.state() == LockGrant.State.HELD) {
 			loseAndGiveBack(grant, reason);
 		}
 	}
 
-	private void loseAndGiveBack(Grant grant, String reason) {
+	private void loseAndGiveBack(LockGrant grant, String reason) {
 		lose(grant, reason);
 		giveBack(grant);
 	}
@@ -350,10 +351,10 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 */
 	void onEvent(Event event) {
 		if (event instanceof LockMessages.Granted granted) {
-			this.waits.granted(granted.acquisition(), new Grant(granted.token(), granted.loss()));
+			this.waits.granted(granted.source(), granted.acquisition(), new LockGrant(this, granted.source(), granted.token(), granted.loss()));
 		}
 		else if (event instanceof LockMessages.Lost lost) {
-			Grant grant = this.held.get(lost.acquisition());
+			LockGrant grant = this.held.get(lost.acquisition());
 			if (grant != null) {
 				lose(grant, "its lease expired, or the lock was destroyed or released by force");
 			}
@@ -367,12 +368,12 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		}
 	}
 
-	private void verify(Grant grant) {
-		this.session.submit(new LockMessages.Acquire(this.id, grant.number(), false, 0))
+	private void verify(LockGrant grant) {
+		this.session.submit(new LockMessages.Acquire(grant.lock(), grant.number(), false, 0))
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				boolean same = result instanceof LockMessages.Reply reply
 						&& reply.status() == LockMessages.Reply.GRANTED && reply.token() == grant.token();
-				if (grant.state() != Grant.State.HELD) {
+				if (grant.state() != LockGrant.State.HELD) {
 					// If the check was sent in a later session, the cluster has treated
 					// it as a new request, and may have granted the lock.
 					giveBack(grant);
@@ -399,21 +400,13 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Returns whether no caller on this instance holds the lock or waits for it. Called
-	 * in the mailbox.
-	 */
-	boolean isIdle() {
-		return this.held.isEmpty() && this.waits.isIdle();
-	}
-
-	/**
-	 * Called in the mailbox when the lock is closed.
+	 * Called in the mailbox when the node is closed.
 	 * @param reason creates the exception for the waiting callers
 	 */
 	void close(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
-		for (Grant grant : List.copyOf(this.held.values())) {
-			grant.pendingWrites().abandon();
+		for (LockGrant grant : List.copyOf(this.held.values())) {
+			grant.granted().abandon();
 			release(grant);
 		}
 	}

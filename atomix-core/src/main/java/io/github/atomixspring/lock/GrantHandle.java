@@ -18,7 +18,7 @@ package io.github.atomixspring.lock;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,19 +26,16 @@ import org.slf4j.LoggerFactory;
 /**
  * The {@link LockHandle} of a grant.
  */
-final class GrantHandle implements LockHandle, WriteGuard.Source {
+final class GrantHandle implements LockHandle, Hold.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(GrantHandle.class);
 
 	private final PrimitiveSession session;
 
-	private final LockProxy lock;
+	private final LockGrant grant;
 
-	private final Grant grant;
-
-	GrantHandle(PrimitiveSession session, LockProxy lock, Grant grant) {
+	GrantHandle(PrimitiveSession session, LockGrant grant) {
 		this.session = session;
-		this.lock = lock;
 		this.grant = grant;
 	}
 
@@ -49,34 +46,34 @@ final class GrantHandle implements LockHandle, WriteGuard.Source {
 
 	@Override
 	public boolean isHeld() {
-		return this.lock.acquisitions().isHeld(this.grant);
+		return this.grant.isHeld();
 	}
 
 	@Override
-	public WriteGuard guard() {
-		return this.lock.guard(this.grant);
+	public Hold hold() {
+		return this.grant;
 	}
 
 	@Override
 	public CompletableFuture<Void> unlock() {
-		return this.session.expose(this.lock.release(this.grant));
+		return this.session.expose(this.grant.release());
 	}
 
 	@Override
 	public void close() {
-		if (this.grant.state() == Grant.State.HELD) {
+		if (this.grant.state() == LockGrant.State.HELD) {
 			try {
-				this.session.await(this.lock.release(this.grant));
+				this.session.await(this.grant.release());
 			}
 			catch (LockLostException | NotLockOwnerException ex) {
-				logger.debug("Lock '{}' needs no release: {}", this.lock.name(), ex.getMessage());
+				logger.debug("Lock '{}' needs no release: {}", this.grant.name(), ex.getMessage());
 			}
 		}
 	}
 
 	@Override
 	public String toString() {
-		return "lock '" + this.lock.name() + "', fencing token " + this.grant.token();
+		return "lock '" + this.grant.name() + "', fencing token " + this.grant.token();
 	}
 
 }

@@ -33,8 +33,8 @@ import io.github.atomixspring.internal.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the acquisitions of several locks as one command. Each lock numbers its own in
- * its mailbox, so the command leaves when the last has done so.
+ * Sends the acquisitions of several locks as one command. Each gets its number in the
+ * mailbox of its lock, so the command leaves when the last has done so.
  */
 final class JointRequest {
 

@@ -22,105 +22,88 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
-import io.github.atomixspring.primitive.ReadConsistency;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
- * The asynchronous operations of a lock. The blocking API waits for these operations too,
- * but acquires the lock itself, for the calling thread, which can reenter it and unlock
- * it without a handle.
+ * The asynchronous operations of a lock, whose grants belong to handles.
  */
-final class LockCalls implements AsyncDistributedLock {
-
-	private final OperationChannel operations;
-
-	private final LockProxy lock;
-
-	/**
-	 * Creates the operations.
-	 * @param operations the way to the cluster
-	 * @param lock the lock, which has the acquisitions
-	 */
-	LockCalls(OperationChannel operations, LockProxy lock) {
-		this.operations = operations;
-		this.lock = lock;
-	}
+record LockCalls(LockProxy proxy) implements AsyncDistributedLock {
 
 	@Override
 	public CompletableFuture<LockHandle> lock() {
-		return require(this.lock.begin(true, 0));
+		return require(this.proxy.begin(true, 0));
 	}
 
 	@Override
 	public CompletableFuture<LockHandle> lock(Duration lease) {
-		return require(this.lock.begin(true, Durations.positiveMillis(lease, "lease")));
+		return require(this.proxy.begin(true, Durations.positiveMillis(lease, "lease")));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock() {
-		return expose(this.lock.begin(false, 0));
+		return expose(this.proxy.begin(false, 0));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout) {
-		return expose(this.lock.begin(timeout, 0));
+		return expose(this.proxy.begin(timeout, 0, StrictWaits.isSet()));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout, Duration lease) {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		return expose(this.lock.begin(timeout, Durations.positiveMillis(lease, "lease")));
+		return expose(this.proxy.begin(timeout, Durations.positiveMillis(lease, "lease"), StrictWaits.isSet()));
 	}
 
-	private CompletableFuture<LockHandle> require(Wait<Grant> acquisition) {
+	private CompletableFuture<LockHandle> require(Wait<LockGrant> acquisition) {
 		return handOut(acquisition, (grant) -> handle(grant.orElseThrow()));
 	}
 
-	CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
+	CompletableFuture<Optional<LockHandle>> expose(Wait<LockGrant> acquisition) {
 		return handOut(acquisition, (grant) -> grant.map(this::handle));
 	}
 
-	private <R> CompletableFuture<R> handOut(Wait<Grant> acquisition, Function<Optional<Grant>, R> mapping) {
-		return this.lock.acquisitions()
+	private <R> CompletableFuture<R> handOut(Wait<LockGrant> acquisition, Function<Optional<LockGrant>, R> mapping) {
+		return this.proxy.acquisitions()
 			.waits()
-			.handOut(acquisition, mapping, (grant) -> grant.state() == Grant.State.HELD);
+			.handOut(acquisition, mapping, (grant) -> grant.state() == LockGrant.State.HELD);
 	}
 
-	private LockHandle handle(Grant grant) {
-		return new GrantHandle(this.operations.session(), this.lock, grant);
+	private LockHandle handle(LockGrant grant) {
+		return new GrantHandle(session(), grant);
+	}
+
+	private PrimitiveSession session() {
+		return this.proxy.acquisitions().session();
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isLocked() {
-		return info(LockMessages.State::held);
+		return session().expose(this.proxy.info().thenApply(LockMessages.State::held));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHolder>> holder() {
-		return info((state) -> state.held()
-				? Optional
-					.of(new LockHolder(Objects.requireNonNullElse(state.node(), ""), state.session(), state.token()))
-				: Optional.empty());
+		return session().expose(this.proxy.info().thenApply(LockCalls::holderOf));
+	}
+
+	static Optional<LockHolder> holderOf(LockMessages.State state) {
+		return state.held() ? Optional.of(new LockHolder(Objects.requireNonNullElse(state.node(), ""), state.session(), state.token()))
+				: Optional.empty();
 	}
 
 	@Override
 	public CompletableFuture<Integer> queueLength() {
-		return info(LockMessages.State::queueLength);
-	}
-
-	private <T> CompletableFuture<T> info(Function<LockMessages.State, T> part) {
-		return this.operations.expose(this.operations
-			.query(new LockMessages.Info(this.operations.id()), ReadConsistency.LINEARIZABLE, LockMessages.State.class)
-			.thenApply(part));
+		return session().expose(this.proxy.info().thenApply(LockMessages.State::queueLength));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> forceUnlock(long fencingToken) {
-		return this.operations
-			.expose(this.operations.flag(new LockMessages.ForceRelease(this.operations.id(), fencingToken)));
+		return session().expose(this.proxy.forceRelease(fencingToken));
 	}
 
 }

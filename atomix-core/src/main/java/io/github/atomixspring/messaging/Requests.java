@@ -73,15 +73,15 @@ final class Requests<E> {
 		this.waits = new WaitList<>(session, id, mailbox, new WaitList.Protocol<>() {
 
 			@Override
-			public WaitList.Answer<E> answer(Result result) {
+			public WaitList.Answer<E> answer(PrimitiveId primitive, Result result) {
 				Receipt receipt = (Receipt) result;
 				return (receipt.status() == Receipt.AWAITED) ? WaitList.Answer.queued()
 						: WaitList.Answer.granted(end.apply(receipt));
 			}
 
 			@Override
-			public Command withdrawal(long number) {
-				return new ReceiptMessages.Forget(id, number);
+			public Command withdrawal(PrimitiveId primitive, long number) {
+				return new ReceiptMessages.Forget(primitive, number);
 			}
 
 			@Override

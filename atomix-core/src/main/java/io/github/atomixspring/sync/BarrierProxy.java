@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
@@ -103,7 +104,7 @@ final class BarrierProxy extends AbstractPrimitive
 		mailbox().execute(() -> {
 			if (!wait.outcome().isDone()) {
 				// The same way as the arrival, so that it cannot come before it.
-				operations().submit(withdrawal(wait.number()), () -> true)
+				operations().submit(withdrawal(id(), wait.number()), () -> true)
 					.whenComplete((result, ex) -> mailbox().execute(() -> left(wait, result)));
 			}
 		});
@@ -183,7 +184,7 @@ final class BarrierProxy extends AbstractPrimitive
 	}
 
 	@Override
-	public WaitList.Answer<BarrierOutcome> answer(Result result) {
+	public WaitList.Answer<BarrierOutcome> answer(PrimitiveId primitive, Result result) {
 		if (result instanceof BarrierMessages.State state) {
 			return state.known() ? WaitList.Answer.queued() : WaitList.Answer.granted(BarrierOutcome.UNKNOWN);
 		}
@@ -195,8 +196,8 @@ final class BarrierProxy extends AbstractPrimitive
 	}
 
 	@Override
-	public Command withdrawal(long number) {
-		return new BarrierMessages.Leave(id(), number);
+	public Command withdrawal(PrimitiveId primitive, long number) {
+		return new BarrierMessages.Leave(primitive, number);
 	}
 
 	@Override
@@ -207,7 +208,7 @@ final class BarrierProxy extends AbstractPrimitive
 	@Override
 	public void granted(long number, BarrierOutcome grant) {
 		if (grant.end() == BarrierOutcome.End.UNKNOWN) {
-			mailbox().submitUntilSent(withdrawal(number));
+			mailbox().submitUntilSent(withdrawal(id(), number));
 		}
 	}
 

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LatchMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
@@ -87,13 +88,13 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	}
 
 	@Override
-	public WaitList.Answer<Boolean> answer(Result result) {
+	public WaitList.Answer<Boolean> answer(PrimitiveId primitive, Result result) {
 		return ((Result.Flag) result).value() ? WaitList.Answer.granted(true) : WaitList.Answer.queued();
 	}
 
 	@Override
-	public Command withdrawal(long number) {
-		return new LatchMessages.Leave(id(), number);
+	public Command withdrawal(PrimitiveId primitive, long number) {
+		return new LatchMessages.Leave(primitive, number);
 	}
 
 	@Override

@@ -28,7 +28,7 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -74,10 +74,8 @@ class CutOffHolderIntegrationTests {
 
 	private static void cutOff(Nodes nodes, String holder, String other, SessionClient longSession, List<Long> tokens)
 			throws Exception {
-		DistributedLock lock = Locks.create(nodes.session(holder), LOCK, () -> {
-		});
-		DistributedLock rival = Locks.create(longSession, LOCK, () -> {
-		});
+		DistributedLock lock = TestLocks.of(nodes.session(holder), LOCK);
+		DistributedLock rival = TestLocks.of(longSession, LOCK);
 		AtomicInteger losses = new AtomicInteger();
 		lock.addLostListener((lost, token) -> losses.incrementAndGet());
 		LockHandle handle = lock.async().lock().get(60, TimeUnit.SECONDS);

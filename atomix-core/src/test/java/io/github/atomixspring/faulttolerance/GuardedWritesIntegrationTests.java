@@ -34,7 +34,7 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.transaction.TransactionResult.Status;
@@ -153,8 +153,7 @@ class GuardedWritesIntegrationTests {
 
 		Writer(SessionClient session) {
 			this.transactions = Transactions.create(Sessions.single(session));
-			this.lock = Locks.create(session, "lock", () -> {
-			});
+			this.lock = TestLocks.of(session, "lock");
 			this.value = Values.createValue(session, "value", ValueOptions.of(Codecs.longs()), () -> {
 			});
 			this.count = Values.createLong(session, "count", LongOptions.defaults(), () -> {

@@ -19,6 +19,7 @@ package io.github.atomixspring.lock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,11 +41,12 @@ import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.commons.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Acquisitions}, {@link Grant} and {@link Lease}, with the real state.
+ * Tests for {@link Acquisitions}, {@link LockGrant} and {@link Lease}, with the real state.
  * No test blocks, so a call that is never answered fails it at once.
  */
 class AcquisitionsTests {
@@ -68,21 +70,21 @@ class AcquisitionsTests {
 
 	@Test
 	void grantIsHeldUntilItIsReleasedOnce() {
-		Grant grant = this.node.lock(0);
+		LockGrant grant = this.node.lock(0);
 		assertThat(grant.token()).isEqualTo(state().token());
 		assertThat(this.node.holds(grant)).isTrue();
-		assertThat(this.node.acquisitions.isIdle()).isFalse();
-		assertThat(this.other.acquisitions.begin(false, 0).outcome()).isCompletedWithValue(Optional.empty());
+		assertThat(this.node.isIdle()).isFalse();
+		assertThat(this.other.acquisitions.begin(LOCK, false, 0).outcome()).isCompletedWithValue(Optional.empty());
 		assertThat(this.node.acquisitions.unlock(grant)).isCompleted();
 		assertThat(this.node.holds(grant)).isFalse();
-		assertThat(this.node.acquisitions.isIdle()).isTrue();
+		assertThat(this.node.isIdle()).isTrue();
 		assertThat(state().held()).isFalse();
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(NotLockOwnerException.class);
 	}
 
 	@Test
 	void releaseRevealsALossWhoseEventWasMissed() {
-		Grant grant = this.node.lock(0);
+		LockGrant grant = this.node.lock(0);
 		this.node.session.dropEvents();
 		revoke();
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
@@ -92,9 +94,9 @@ class AcquisitionsTests {
 
 	@Test
 	void revokedGrantIsLostAndWaiterQueuesAgainWhenTheLockIsDestroyed() {
-		Grant grant = this.node.lock(0);
-		Wait<Grant> wait = this.other.acquisitions.begin(true, 0);
-		assertThat(this.other.acquisitions.isIdle()).isFalse();
+		LockGrant grant = this.node.lock(0);
+		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, true, 0);
+		assertThat(this.other.isIdle()).isFalse();
 		this.operator.submit(new Command.Destroy(LOCK));
 		this.node.assertLost(grant);
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
@@ -105,7 +107,7 @@ class AcquisitionsTests {
 	@Test
 	void leaseEndsHereBeforeItEndsOnTheCluster() {
 		this.node.session.unlink();
-		Wait<Grant> wait = this.node.acquisitions.begin(true, LEASE);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
 		advance(1000);
 		this.node.session.link();
 		advance(2799);
@@ -117,10 +119,10 @@ class AcquisitionsTests {
 
 	@Test
 	void leaseEndsEvenIfItsTimerIsLate() {
-		Grant grant = this.node.lock(LEASE);
+		LockGrant grant = this.node.lock(LEASE);
 		this.node.pause = Duration.ofMillis(3800);
 		assertThat(this.node.holds(grant)).isFalse();
-		assertThat(this.node.acquisitions.lost(grant)).hasMessageContaining("lease");
+		assertThat(grant.lost()).hasMessageContaining("lease");
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
 			.hasMessageContaining("lease");
 		this.node.assertLost(grant);
@@ -129,18 +131,18 @@ class AcquisitionsTests {
 
 	@Test
 	void checkGivesBackAnExpiredGrantOnce() {
-		Grant grant = this.node.lock(LEASE);
-		assertThat(this.node.acquisitions.checkLost(grant)).isFalse();
+		LockGrant grant = this.node.lock(LEASE);
+		assertThat(grant.checkLost()).isFalse();
 		this.node.pause = Duration.ofMillis(3800);
-		assertThat(this.node.acquisitions.checkLost(grant)).isTrue();
-		assertThat(this.node.acquisitions.checkLost(grant)).isTrue();
+		assertThat(grant.checkLost()).isTrue();
+		assertThat(grant.checkLost()).isTrue();
 		this.node.assertLost(grant);
 		assertThat(state().held()).isFalse();
 	}
 
 	@Test
 	void releaseJustBeforeTheEndOfTheLeaseSucceeds() {
-		Grant grant = this.node.lock(LEASE);
+		LockGrant grant = this.node.lock(LEASE);
 		this.node.pause = Duration.ofMillis(3799);
 		assertThat(this.node.acquisitions.unlock(grant)).isCompleted();
 		this.node.pause = Duration.ofMillis(3800);
@@ -150,7 +152,7 @@ class AcquisitionsTests {
 
 	@Test
 	void releaseReportsASuspensionWhoseEventIsLate() {
-		Grant grant = this.node.lock(0);
+		LockGrant grant = this.node.lock(0);
 		this.node.session.withTransport(new ArrayList<Runnable>()::add);
 		this.node.session.suspend();
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
@@ -160,8 +162,8 @@ class AcquisitionsTests {
 
 	@Test
 	void leaseOfAWaiterCountsFromTheLastQuestionThatFoundItWaiting() {
-		Grant previous = this.other.lock(0);
-		Wait<Grant> wait = this.node.acquisitions.begin(true, LEASE);
+		LockGrant previous = this.other.lock(0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
 		advance(2500);
 		this.other.acquisitions.unlock(previous);
 		advance(3299);
@@ -172,8 +174,8 @@ class AcquisitionsTests {
 
 	@Test
 	void acquisitionHasOneTimerAtATimeAndLeavesNone() {
-		Grant previous = this.other.lock(0);
-		Wait<Grant> wait = this.node.acquisitions.begin(true, LEASE);
+		LockGrant previous = this.other.lock(0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
 		this.node.session.resync();
 		assertThat(this.node.timers).hasSize(1);
 		this.other.acquisitions.unlock(previous);
@@ -184,7 +186,7 @@ class AcquisitionsTests {
 
 	@Test
 	void questionThatItsGrantOvertakesChangesNothing() {
-		Grant grant = grantAheadOfAQuestion();
+		LockGrant grant = grantAheadOfAQuestion();
 		int commands = this.node.session.submitted().size();
 		this.node.session.link();
 		assertThat(this.node.holds(grant)).isTrue();
@@ -194,7 +196,7 @@ class AcquisitionsTests {
 	@ParameterizedTest
 	@CsvSource({ "false, false", "true, false", "true, true" })
 	void questionThatArrivesAfterARevocationLeavesNothingBehind(boolean eventMissed, boolean takenByOther) {
-		Grant grant = grantAheadOfAQuestion();
+		LockGrant grant = grantAheadOfAQuestion();
 		if (eventMissed) {
 			this.node.session.dropEvents();
 		}
@@ -208,8 +210,8 @@ class AcquisitionsTests {
 
 	@Test
 	void missedEventsAreMadeUpFor() {
-		Grant grant = this.node.lock(0);
-		Wait<Grant> wait = this.other.acquisitions.begin(true, 0);
+		LockGrant grant = this.node.lock(0);
+		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, true, 0);
 		this.node.session.resync();
 		assertThat(this.node.holds(grant)).isTrue();
 		this.node.session.dropEvents();
@@ -223,7 +225,7 @@ class AcquisitionsTests {
 
 	@Test
 	void suspensionLosesAGrantForGood() {
-		Grant grant = this.node.lock(0);
+		LockGrant grant = this.node.lock(0);
 		this.node.session.suspend();
 		this.node.session.resume();
 		this.node.assertLost(grant);
@@ -232,8 +234,8 @@ class AcquisitionsTests {
 
 	@Test
 	void endOfTheSessionLosesTheGrantAndTheWaiterGetsOneInTheNext() {
-		Grant grant = this.node.lock(0);
-		Wait<Grant> wait = this.node.acquisitions.begin(true, 0);
+		LockGrant grant = this.node.lock(0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, 0);
 		this.node.session.expire();
 		this.node.session.connect();
 		this.node.assertLost(grant);
@@ -242,11 +244,11 @@ class AcquisitionsTests {
 
 	@Test
 	void grantEndsWithItsSessionBeforeTheNewsArrive() {
-		Grant grant = this.node.lock(0);
+		LockGrant grant = this.node.lock(0);
 		this.node.session.withTransport(new ArrayList<Runnable>()::add);
 		this.node.session.suspend();
 		assertThat(this.node.holds(grant)).isFalse();
-		assertThat(this.node.acquisitions.lost(grant)).hasMessageContaining("suspended");
+		assertThat(grant.lost()).hasMessageContaining("suspended");
 		this.node.session.expire();
 		this.node.session.connect();
 		assertThat(this.node.holds(grant)).isFalse();
@@ -255,17 +257,17 @@ class AcquisitionsTests {
 	@Test
 	void closeGivesUpGrantsAndWaits() {
 		this.node.lock(0);
-		Wait<Grant> wait = this.node.acquisitions.begin(true, 0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, 0);
 		this.node.mailbox.execute(() -> this.node.acquisitions.close(() -> new PrimitiveClosedException("Closed")));
 		assertThat(failureOf(wait.outcome())).isInstanceOf(PrimitiveClosedException.class);
 		assertThat(state().held()).isFalse();
-		assertThat(this.other.lock(0).lostToken()).isPositive();
+		assertThat(this.other.lock(0).origin().lostToken()).isPositive();
 	}
 
 	// The question of the waiter leaves once the test restores its link.
-	private Grant grantAheadOfAQuestion() {
-		Grant previous = this.other.lock(0);
-		Wait<Grant> wait = this.node.acquisitions.begin(true, LEASE);
+	private LockGrant grantAheadOfAQuestion() {
+		LockGrant previous = this.other.lock(0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
 		this.node.session.unlink();
 		advance(LEASE / 4);
 		this.other.acquisitions.unlock(previous);
@@ -285,7 +287,7 @@ class AcquisitionsTests {
 			.getNow(null);
 	}
 
-	private static Grant grantOf(Wait<Grant> wait) {
+	private static LockGrant grantOf(Wait<LockGrant> wait) {
 		return wait.outcome().getNow(Optional.empty()).orElseThrow();
 	}
 
@@ -298,7 +300,7 @@ class AcquisitionsTests {
 
 		private final Mailbox mailbox;
 
-		private final List<Grant> losses = new ArrayList<>();
+		private final List<LockGrant> losses = new ArrayList<>();
 
 		/**
 		 * The timers that were not canceled.
@@ -318,7 +320,7 @@ class AcquisitionsTests {
 			FakeCluster cluster = AcquisitionsTests.this.cluster;
 			this.session = cluster.connect(name).withTimers(this::schedule);
 			this.mailbox = new Mailbox(this.session);
-			this.acquisitions = new Acquisitions(this.session, LOCK, this.mailbox,
+			this.acquisitions = new Acquisitions(this.session, this.mailbox,
 					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add);
 			this.session.subscribe(LOCK, this);
 			this.acquisitions.onStart(this.session.id());
@@ -333,15 +335,19 @@ class AcquisitionsTests {
 			};
 		}
 
-		Grant lock(long lease) {
-			return grantOf(this.acquisitions.begin(true, lease));
+		LockGrant lock(long lease) {
+			return grantOf(this.acquisitions.begin(LOCK, true, lease));
 		}
 
-		boolean holds(Grant grant) {
+		boolean isIdle() {
+			return this.acquisitions.waits().isIdle() && ((Map<?, ?>) ReflectionUtils.tryToReadFieldValue(Acquisitions.class, "held", this.acquisitions).toOptional().orElseThrow()).isEmpty();
+		}
+
+		boolean holds(LockGrant grant) {
 			return this.acquisitions.isHeld(grant);
 		}
 
-		void assertLost(Grant grant) {
+		void assertLost(LockGrant grant) {
 			assertThat(holds(grant)).isFalse();
 			assertThat(this.losses).containsExactly(grant);
 		}

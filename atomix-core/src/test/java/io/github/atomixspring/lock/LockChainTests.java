@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
@@ -51,8 +51,7 @@ class LockChainTests {
 	private final List<DistributedLock> others = locksOf(this.cluster.connect("n2"));
 
 	private static List<DistributedLock> locksOf(FakeSession node) {
-		return Stream.of("a", "b", "c").map((name) -> Locks.create(node, name, () -> {
-		})).toList();
+		return Stream.of("a", "b", "c").map((name) -> TestLocks.of(node, name)).toList();
 	}
 
 	private static List<DistributedLock> acquire(List<DistributedLock> wanted) throws InterruptedException {
@@ -62,7 +61,7 @@ class LockChainTests {
 	private static List<DistributedLock> acquire(List<DistributedLock> wanted, Duration timeout)
 			throws InterruptedException {
 		List<DistributedLock> acquired = new ArrayList<>();
-		new LockChain(wanted, timeout, Duration.ofMinutes(1)).tryLock(acquired::add);
+		new LockChain(wanted, timeout, Duration.ofMinutes(1), false).tryLock(acquired::add);
 		return acquired;
 	}
 
@@ -77,7 +76,7 @@ class LockChainTests {
 	void holderWhoseClockEndsItsLeaseTellsTheNextOnesOfItsLoss() throws Exception {
 		long token = this.locks.get(1).async().lock(Duration.ofSeconds(100)).join().fencingToken();
 		this.cluster.advance(Duration.ofSeconds(96));
-		assertThat(acquire(this.others, Duration.ZERO)).extracting((lock) -> WriteGuard.of(lock).lostToken())
+		assertThat(acquire(this.others, Duration.ZERO)).extracting((lock) -> Hold.of(lock).origin().lostToken())
 			.containsExactly(0L, token, 0L);
 	}
 
@@ -92,7 +91,7 @@ class LockChainTests {
 	@Test
 	void allLocksAreAskedForBeforeTheFirstAnswer() {
 		this.session.unlink();
-		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null)
+		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null, false)
 			.tryLockAsync();
 		assertThat(this.session.submitted()).hasSize(3);
 		this.session.link();
@@ -111,7 +110,7 @@ class LockChainTests {
 	@Test
 	void waitForTheFirstLockKeepsNoOther() {
 		LockHandle taken = this.others.get(0).async().lock().join();
-		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null)
+		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null, false)
 			.tryLockAsync();
 		assertThat(answers.subList(1, 3)).allMatch((answer) -> answer.join().isEmpty());
 		taken.close();
@@ -128,7 +127,7 @@ class LockChainTests {
 	@Test
 	void locksAfterOneThatTheCallerRefusesAreGivenBack() {
 		assertThatIllegalStateException()
-			.isThrownBy(() -> new LockChain(this.locks, Duration.ZERO, null).tryLock((lock) -> {
+			.isThrownBy(() -> new LockChain(this.locks, Duration.ZERO, null, false).tryLock((lock) -> {
 				throw new IllegalStateException("lost");
 			}));
 		assertThat(this.others.subList(1, 3)).noneMatch(DistributedLock::isLocked);
@@ -137,8 +136,7 @@ class LockChainTests {
 	@Test
 	void chainThatDoesNotWaitGetsAThousandLocksWithOneCommand() throws Exception {
 		List<DistributedLock> many = IntStream.range(0, 1_000)
-			.mapToObj((i) -> Locks.create(this.session, "l" + i, () -> {
-			}))
+			.mapToObj((i) -> TestLocks.of(this.session, "l" + i))
 			.toList();
 		assertThat(acquire(many, Duration.ZERO)).isEqualTo(many).allMatch(DistributedLock::isHeldByCurrentThread);
 		assertThat(this.session.submitted()).hasSize(1);
@@ -150,7 +148,7 @@ class LockChainTests {
 	void chainThatDoesNotWaitIsGrantedNothingIfOneLockIsTaken() throws Exception {
 		long before = this.others.get(2).async().lock().join().fencingToken();
 		assertThat(acquire(this.locks, Duration.ZERO)).isEmpty();
-		LockChain chain = new LockChain(this.locks, Duration.ZERO, null);
+		LockChain chain = new LockChain(this.locks, Duration.ZERO, null, false);
 		assertThat(chain.tryLockAsync()).allMatch((answer) -> answer.join().isEmpty());
 		assertThat(chain.taken()).isEqualTo("c");
 		assertThat(this.others.get(0).async().lock().join().fencingToken()).isEqualTo(before + 1);

@@ -49,10 +49,7 @@ class LockGapTests {
 	private List<Node> nodes = List.of();
 
 	private DistributedLock create(FakeSession session) {
-		LockProxy lock = new LockProxy(session, "l", () -> {
-		}, this.cluster::nanoTime);
-		lock.open();
-		return lock;
+		return new LockTable(session, this.cluster::nanoTime).lock("l");
 	}
 
 	@Test

@@ -29,9 +29,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
@@ -70,10 +70,7 @@ class LockProxyTests {
 	private volatile long pause;
 
 	private DistributedLock create(FakeSession node) {
-		LockProxy proxy = new LockProxy(node, "a", () -> {
-		}, () -> this.cluster.nanoTime() + this.pause);
-		proxy.open();
-		return proxy;
+		return new LockTable(node, () -> this.cluster.nanoTime() + this.pause).lock("a");
 	}
 
 	@Test
@@ -622,17 +619,17 @@ class LockProxyTests {
 
 	@Test
 	void holdCanBeAskedByAnyThread() throws Exception {
-		assertThatExceptionOfType(NotLockOwnerException.class).isThrownBy(() -> Locks.hold(this.lock));
+		assertThatExceptionOfType(NotLockOwnerException.class).isThrownBy(() -> Hold.of(this.lock));
 		this.lock.lock();
-		BooleanSupplier hold = Locks.hold(this.lock);
-		assertThat(inThread(hold::getAsBoolean)).isTrue();
+		Hold hold = Hold.of(this.lock);
+		assertThat(inThread(hold::isHeld)).isTrue();
 		this.lock.unlock();
-		assertThat(hold.getAsBoolean()).isFalse();
+		assertThat(hold.isHeld()).isFalse();
 		this.lock.lock();
-		assertThat(hold.getAsBoolean()).isFalse();
-		BooleanSupplier lost = Locks.hold(this.lock);
+		assertThat(hold.isHeld()).isFalse();
+		Hold lost = Hold.of(this.lock);
 		this.session.suspend();
-		assertThat(inThread(lost::getAsBoolean)).isFalse();
+		assertThat(inThread(lost::isHeld)).isFalse();
 	}
 
 	@Test

@@ -44,9 +44,7 @@ class LockRaceTests {
 
 	private final Races races = new Races();
 
-	private final List<DistributedLock> locks = List.of(Locks.create(this.races.connect("n1"), "a", () -> {
-	}), Locks.create(this.races.connect("n2"), "a", () -> {
-	}));
+	private final List<DistributedLock> locks = List.of(TestLocks.of(this.races.connect("n1"), "a"), TestLocks.of(this.races.connect("n2"), "a"));
 
 	private final AtomicInteger holders = new AtomicInteger();
 

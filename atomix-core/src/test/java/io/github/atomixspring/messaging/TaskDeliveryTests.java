@@ -24,7 +24,7 @@ import java.util.Queue;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.TaskDelivery;
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.session.Sessions;
@@ -80,7 +80,7 @@ class TaskDeliveryTests {
 		this.received.getLast().retryAfter(SECOND, new IllegalStateException());
 		cluster.advance(SECOND.multipliedBy(2));
 		assertThat(this.received)
-			.map((task) -> WriteGuard.of(task).lostToken() >= this.received.getFirst().fencingToken())
+			.map((task) -> Hold.of(task).origin().lostToken() >= this.received.getFirst().fencingToken())
 			.containsExactly(false, true, false);
 	}
 

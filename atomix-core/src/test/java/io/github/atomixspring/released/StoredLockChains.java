@@ -34,7 +34,7 @@ final class StoredLockChains implements Stored {
 	@Override
 	public void write(Atomix member, Atomix other) {
 		member.lock(NAMES.getLast()).async().lock().join();
-		LockChain chain = new LockChain(NAMES.stream().map(other::lock).toList(), Duration.ofMinutes(1), null);
+		LockChain chain = new LockChain(NAMES.stream().map(other::lock).toList(), Duration.ofMinutes(1), null, false);
 		assertThat(chain.tryLockAsync()).map((lock) -> lock.join().isPresent()).containsExactly(true, true, false);
 	}
 

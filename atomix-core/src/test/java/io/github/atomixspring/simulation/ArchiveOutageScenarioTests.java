@@ -27,7 +27,7 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -293,7 +293,7 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 	}
 
 	private static AsyncDistributedLock lock(Instance node, String name) {
-		return Locks.create(node.session, name, NOTHING).async();
+		return TestLocks.of(node.session, name).async();
 	}
 
 }

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 
@@ -52,8 +52,7 @@ final class Probe {
 	Probe(ServerInstance instance) {
 		this.instance = instance;
 		instance.workload.stop();
-		this.grant = Locks.create(instance.session, instance.name, () -> {
-		}).async().lock();
+		this.grant = TestLocks.of(instance.session, instance.name).async().lock();
 		increment(instance.world.now());
 	}
 

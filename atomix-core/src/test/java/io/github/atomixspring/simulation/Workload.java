@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -98,7 +98,7 @@ final class Workload {
 		this.world = instance.world;
 		Runnable onClose = () -> {
 		};
-		this.lock = Locks.create(session, "lock", onClose).async();
+		this.lock = TestLocks.of(session, "lock").async();
 		this.counter = Values.createLong(session, CounterChecker.NAME, LongOptions.defaults(), onClose).async();
 		this.handovers = Values.createLong(session, HandoverChecker.NAME, LongOptions.defaults(), onClose).async();
 		this.election = Elections.create(session, "election", onClose);

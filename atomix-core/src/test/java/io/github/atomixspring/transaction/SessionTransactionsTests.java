@@ -40,8 +40,8 @@ import io.github.atomixspring.internal.proxy.Place;
 import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.lock.NotLockOwnerException;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -302,8 +302,7 @@ class SessionTransactionsTests {
 
 	@Test
 	void lockMustBeHeldByTheGrant() {
-		DistributedLock lock = Locks.create(this.session, "lock", () -> {
-		});
+		DistributedLock lock = TestLocks.of(this.session, "lock");
 		assertThatExceptionOfType(NotLockOwnerException.class).isThrownBy(() -> this.transactions.execute((tx) -> {
 			tx.requireLock(lock);
 			return "";
@@ -451,8 +450,7 @@ class SessionTransactionsTests {
 		assertThatIllegalStateException().isThrownBy(() -> number.get().get());
 		assertThatIllegalStateException().isThrownBy(() -> number.get().add(1));
 		assertThatIllegalStateException()
-			.isThrownBy(() -> ended.get().requireLock(Locks.create(this.session, "l", () -> {
-			}), 1));
+			.isThrownBy(() -> ended.get().requireLock(TestLocks.of(this.session, "l"), 1));
 	}
 
 	@Test

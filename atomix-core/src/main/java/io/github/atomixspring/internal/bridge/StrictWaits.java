@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.internal.bridge;
 
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the Spring module tell a lock or permit that is taken from a cluster that does not
@@ -25,24 +25,22 @@ import io.github.atomixspring.primitive.UnavailableException;
  */
 public final class StrictWaits {
 
-	private static final ThreadLocal<Boolean> STRICT = new ThreadLocal<>();
+	private static final ScopedValue<Boolean> STRICT = ScopedValue.newInstance();
 
 	private StrictWaits() {
 	}
 
 	/**
-	 * Chooses how a timed acquisition ends that this thread begins before it closes the
-	 * result.
-	 * @param strict whether it fails with {@link UnavailableException} unless the cluster
-	 * has said that others have what it asks for
+	 * Chooses how the timed acquisitions end that a call begins on this thread.
+	 * @param strict whether they fail with {@link UnavailableException} unless the
+	 * cluster has said that others have what they ask for
 	 */
-	public static Registration set(boolean strict) {
-		STRICT.set(strict);
-		return STRICT::remove;
+	public static <T extends @Nullable Object, X extends Throwable> T call(boolean strict, ScopedValue.CallableOp<T, X> call) throws X {
+		return ScopedValue.where(STRICT, strict).call(call);
 	}
 
 	public static boolean isSet() {
-		return Boolean.TRUE.equals(STRICT.get());
+		return STRICT.orElse(false);
 	}
 
 }

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.bridge;
 
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 
 /**
  * An election that can tell the terms of one candidate apart. Its observers hear of a new
@@ -33,9 +33,9 @@ public interface TermAwareElection {
 	long termLedBy(String candidate);
 
 	/**
-	 * Returns the guard for the writes of a term.
+	 * Creates the hold of a term.
 	 * @param held tells whether the term still excludes other leaders
 	 */
-	WriteGuard guard(long term, BooleanSupplier held);
+	Hold hold(long term, BooleanSupplier held);
 
 }

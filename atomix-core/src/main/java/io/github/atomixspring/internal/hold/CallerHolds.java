@@ -17,36 +17,46 @@
 package io.github.atomixspring.internal.hold;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of what one thread holds, for as long as it holds anything. Both kinds of
+ * The stack of what one thread holds, for as long as it holds anything. Both kinds of
  * fencing read it.
  * <p>
- * Annotations and jobs <em>bind</em> a hold for the time of a call. A <em>manual</em>
- * lock is on record from its acquisition. A lost one stays on record until its thread
- * unlocks it or leaves its {@linkplain #scope() scope}, because whatever the thread
+ * Annotations, jobs and tasks <em>bind</em> their holds for the time of a call, together
+ * with the view that the application has of them. A lock that the thread has
+ * {@linkplain ThreadLock acquired} is on the stack until the thread unlocks it or leaves
+ * its {@linkplain #scope() scope}. That includes a lost one, because whatever the thread
  * writes until then is to be rejected.
  */
 public final class CallerHolds {
 
-	/** Limits the record of a thread that lets leases run out instead of unlocking. */
+	/** Limits the stack of a thread that lets leases run out instead of unlocking. */
 	private static final int MAX_LOST_LOCKS = 10_000;
+
+	/** How many locks of its earlier work a thread remembers before it drops lost ones. */
+	private static final int MIN_RESTING_LOCKS = 32;
 
 	private static final ThreadLocal<@Nullable CallerHolds> current = new ThreadLocal<>();
 
-	private final List<Hold> bound = new ArrayList<>(2);
+	private final List<Binding> bindings = new ArrayList<>(4);
 
-	private final List<Hold> boundForSharedData = new ArrayList<>(0);
+	private final Map<ThreadLock, ThreadLock.Entries> locks = new LinkedHashMap<>();
 
-	private final Map<Key, Acquisition> locks = new LinkedHashMap<>();
+	/**
+	 * The locks that do not fence the thread, but that it can reenter: those that only
+	 * its transactions keep, and those that earlier work has not unlocked.
+	 */
+	private final Map<ThreadLock, ThreadLock.Entries> resting = new HashMap<>();
+
+	private int maxResting = MIN_RESTING_LOCKS;
 
 	private CallerHolds() {
 	}
@@ -61,88 +71,111 @@ public final class CallerHolds {
 	}
 
 	private void closeIfEmpty() {
-		if (this.bound.isEmpty() && this.boundForSharedData.isEmpty() && this.locks.isEmpty()
-				&& current.get() == this) {
+		if (this.bindings.isEmpty() && this.locks.isEmpty() && this.resting.isEmpty() && current.get() == this) {
 			current.remove();
 		}
 	}
 
 	/**
-	 * Lets the calling thread work under a hold.
+	 * Lets the calling thread work under holds.
+	 * @param view what {@link #view} is to find, or null
 	 * @return what the same thread closes at the end
 	 */
-	public static Registration bind(Hold hold) {
-		CallerHolds own = open();
-		return own.add(hold, own.bound);
+	public static Registration bind(List<Hold> holds, @Nullable Object view) {
+		return open().new Binding(holds, true, view).push();
 	}
 
 	/**
 	 * Like {@link #bind}, for a hold that does not fence database transactions.
 	 */
 	public static Registration bindForSharedData(Hold hold) {
-		CallerHolds own = open();
-		return own.add(hold, own.boundForSharedData);
-	}
-
-	private Registration add(Hold hold, List<Hold> holds) {
-		if (holds.contains(hold)) {
-			return () -> {
-			};
-		}
-		holds.add(hold);
-		AtomicBoolean closed = new AtomicBoolean();
-		return () -> {
-			if (!closed.getAndSet(true)) {
-				holds.remove(hold);
-				closeIfEmpty();
-			}
-		};
+		return open().new Binding(List.of(hold), false, null).push();
 	}
 
 	/**
-	 * Returns the holds that are bound to the calling thread, the outermost first.
+	 * Binds only a view, which belongs to the holds around it.
+	 */
+	public static Registration bindView(Object view) {
+		return bind(List.of(), view);
+	}
+
+	/**
+	 * Returns the innermost view of a type on the calling thread, or null.
+	 */
+	public static <T> @Nullable T view(Class<T> type) {
+		CallerHolds own = current.get();
+		for (int i = (own != null) ? own.bindings.size() - 1 : -1; own != null && i >= 0; i--) {
+			Object view = own.bindings.get(i).view;
+			if (type.isInstance(view)) {
+				return type.cast(view);
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Returns the bound holds that fence the calling thread's transactions, the outermost
+	 * first. One that is bound again is repeated.
 	 */
 	public static List<Hold> bound() {
 		CallerHolds own = current.get();
-		return (own != null) ? List.copyOf(own.bound) : List.of();
+		return (own != null) ? own.addBound(true, new ArrayList<>()) : List.of();
 	}
 
-	/**
-	 * Returns the hold that was bound to the calling thread last, or null.
-	 */
-	public static @Nullable Hold innermost() {
-		CallerHolds own = current.get();
-		return (own != null && !own.bound.isEmpty()) ? own.bound.get(own.bound.size() - 1) : null;
-	}
-
-	/**
-	 * Returns the manual locks that the calling thread has from any node.
-	 */
-	public static List<Hold> manual() {
-		return manual(null);
-	}
-
-	static List<Hold> manual(@Nullable NodeFencing node) {
-		CallerHolds own = current.get();
-		if (own == null) {
-			return List.of();
+	private List<Hold> addBound(boolean forTransactions, List<Hold> holds) {
+		for (Binding binding : this.bindings) {
+			if (binding.forTransactions == forTransactions) {
+				holds.addAll(binding.holds);
+			}
 		}
-		List<Hold> holds = new ArrayList<>();
-		own.locks.forEach((key, acquisition) -> {
-			if (node == null || key.node == node) {
-				acquisition.addTo(holds);
+		return holds;
+	}
+
+	/**
+	 * Returns the locks that the calling thread has acquired from any node.
+	 */
+	public static List<Hold> acquired() {
+		return acquired(null);
+	}
+
+	static List<Hold> acquired(@Nullable NodeFencing node) {
+		CallerHolds own = current.get();
+		return (own != null) ? own.addAcquired(node, new ArrayList<>()) : List.of();
+	}
+
+	private List<Hold> addAcquired(@Nullable NodeFencing node, List<Hold> holds) {
+		this.locks.forEach((lock, entries) -> {
+			if (node == null || lock.node() == node) {
+				entries.addFencing(holds);
 			}
 		});
 		return holds;
 	}
 
 	/**
+	 * Returns the bound holds and further locks, each once.
+	 */
+	public static List<Hold> boundWith(List<Hold> locks) {
+		List<Hold> bound = bound();
+		if (bound.size() <= 1 && bound.containsAll(locks)) {
+			return bound;
+		}
+		Map<List<Object>, Hold> holds = new LinkedHashMap<>();
+		for (List<Hold> some : List.of(bound, locks)) {
+			some.forEach((hold) -> holds.putIfAbsent(List.of(hold.kind(), hold.name(), hold.token()), hold));
+		}
+		return List.copyOf(holds.values());
+	}
+
+	/**
 	 * Returns the greatest token of the calling thread's locks, or 0 if it has none.
 	 */
 	public static long newestLockToken() {
-		return (current.get() != null)
-				? all().stream().filter((hold) -> hold.kind().equals(Hold.LOCK)).mapToLong(Hold::token).max().orElse(0)
-				: 0;
+		long newest = 0;
+		for (Hold hold : all()) {
+			newest = (hold.is(Hold.LOCK)) ? Math.max(newest, hold.token()) : newest;
+		}
+		return newest;
 	}
 
 	/**
@@ -150,13 +183,8 @@ public final class CallerHolds {
 	 */
 	static List<Hold> all() {
 		CallerHolds own = current.get();
-		if (own == null) {
-			return List.of();
-		}
-		List<Hold> holds = new ArrayList<>(own.boundForSharedData);
-		holds.addAll(own.bound);
-		own.locks.values().forEach((acquisition) -> acquisition.addTo(holds));
-		return holds;
+		return (own != null) ? own.addAcquired(null, own.addBound(true, own.addBound(false, new ArrayList<>())))
+				: List.of();
 	}
 
 	/**
@@ -167,77 +195,81 @@ public final class CallerHolds {
 	 */
 	public static Registration scope() {
 		CallerHolds before = current.get();
-		Set<Key> earlier = (before != null) ? Set.copyOf(before.locks.keySet()) : Set.of();
+		Set<ThreadLock> earlier = (before != null) ? Set.copyOf(before.locks.keySet()) : Set.of();
 		return () -> {
 			CallerHolds own = current.get();
 			if (own != null) {
-				own.locks.keySet().retainAll(earlier);
-				own.closeIfEmpty();
+				Map.copyOf(own.locks).forEach((lock, entries) -> {
+					if (!earlier.contains(lock)) {
+						entries.leaveBehind();
+						file(lock, entries);
+					}
+				});
 			}
 		};
 	}
 
-	static Hold acquired(NodeFencing node, Object lock, Hold hold) {
-		CallerHolds own = open();
-		if (own.locks.size() % MAX_LOST_LOCKS == 0) {
-			own.locks.values().removeIf((earlier) -> !earlier.hold.held().getAsBoolean());
-		}
-		return own.locks.merge(new Key(node, lock), new Acquisition(hold), Acquisition::followedBy).hold;
-	}
-
-	static @Nullable Hold find(NodeFencing node, Object lock) {
+	static ThreadLock.@Nullable Entries find(ThreadLock lock) {
 		CallerHolds own = current.get();
-		Acquisition found = (own != null) ? own.locks.get(new Key(node, lock)) : null;
-		return (found != null) ? found.hold : null;
-	}
-
-	static void leave(NodeFencing node, Object lock) {
-		CallerHolds own = current.get();
-		if (own != null) {
-			own.locks.computeIfPresent(new Key(node, lock), (key, acquisition) -> acquisition.leave());
-			own.closeIfEmpty();
+		if (own == null) {
+			return null;
 		}
-	}
-
-	private record Key(NodeFencing node, Object lock) {
+		ThreadLock.Entries entries = own.locks.get(lock);
+		return (entries != null) ? entries : own.resting.get(lock);
 	}
 
 	/**
-	 * One grant of a manual lock, and how often the thread has yet to unlock it.
+	 * Stores what the calling thread now has of a lock.
+	 * @param entries is null if it has nothing
 	 */
-	private static final class Acquisition {
-
-		private final Hold hold;
-
-		private long entries = 1;
-
-		/** An earlier grant that the thread has lost, and has yet to unlock. */
-		private @Nullable Acquisition lost;
-
-		Acquisition(Hold hold) {
-			this.hold = hold;
-		}
-
-		void addTo(List<Hold> holds) {
-			if (this.lost != null) {
-				holds.add(this.lost.hold);
+	static void file(ThreadLock lock, ThreadLock.@Nullable Entries entries) {
+		CallerHolds own = open();
+		own.resting.remove(lock);
+		if (entries != null && entries.fences()) {
+			if (own.locks.size() % MAX_LOST_LOCKS == 0) {
+				own.locks.values().removeIf(ThreadLock.Entries::isLost);
 			}
-			holds.add(this.hold);
+			own.locks.put(lock, entries);
+			return;
+		}
+		own.locks.remove(lock);
+		if (entries != null) {
+			own.rest(lock, entries);
+		}
+		own.closeIfEmpty();
+	}
+
+	private void rest(ThreadLock lock, ThreadLock.Entries entries) {
+		if (this.resting.size() >= this.maxResting) {
+			this.resting.values().removeIf(ThreadLock.Entries::isLost);
+			this.maxResting = Math.max(MIN_RESTING_LOCKS, 2 * this.resting.size());
+		}
+		this.resting.put(lock, entries);
+	}
+
+	private final class Binding implements Registration {
+
+		private final List<Hold> holds;
+
+		private final boolean forTransactions;
+
+		private final @Nullable Object view;
+
+		Binding(List<Hold> holds, boolean forTransactions, @Nullable Object view) {
+			this.holds = holds;
+			this.forTransactions = forTransactions;
+			this.view = view;
 		}
 
-		Acquisition followedBy(Acquisition next) {
-			if (next.hold.token() == this.hold.token()) {
-				this.entries++;
-				return this;
-			}
-			this.entries += (this.lost != null) ? this.lost.entries : 0;
-			this.lost = null;
-			next.lost = this;
-			return next;
+		Registration push() {
+			CallerHolds.this.bindings.add(this);
+			return this;
 		}
 
-		@Nullable Acquisition leave() {
-			return (--this.entries > 0) ? this : this.lost;
+		@Override
+		public void close() {
+			CallerHolds.this.bindings.reversed().remove(this);
+			closeIfEmpty();
 		}
 
 	}

@@ -37,7 +37,7 @@ public interface FormerHolders {
 
 	/**
 	 * Returns the waits that the calling thread still needs. Does not block.
-	 * @param holds each has a guard with a {@link WriteGuard#lostToken()}
+	 * @param holds each has a {@link Hold.Origin#lostToken()}
 	 * @param beginsTransaction tells whether the work begins with a transaction that may
 	 * write
 	 */
@@ -64,10 +64,10 @@ public interface FormerHolders {
 		List<Hold> afterLoss = new ArrayList<>(0);
 		FormerHolders node = NONE;
 		for (Hold hold : holds) {
-			WriteGuard guard = hold.guard();
-			if (guard != null && guard.lostToken() != 0) {
+			Hold.Origin origin = hold.origin();
+			if (origin != null && origin.lostToken() != 0) {
 				afterLoss.add(hold);
-				node = guard.node().formerHolders();
+				node = origin.node().formerHolders();
 			}
 		}
 		return node.waitsFor(afterLoss, beginsTransaction);

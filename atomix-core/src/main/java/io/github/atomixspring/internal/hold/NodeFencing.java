@@ -103,40 +103,15 @@ public final class NodeFencing {
 	}
 
 	/**
-	 * Records an acquisition of the calling thread, which may be a reentrant one.
-	 * @param lock is equal for all objects through which the thread can unlock
-	 * @return the hold that is on record for its grant
-	 */
-	public Hold acquired(Object lock, Hold hold) {
-		return CallerHolds.acquired(this, lock, hold);
-	}
-
-	/**
-	 * Ends one acquisition of the calling thread. Called before the lock is given back.
-	 */
-	public void unlocking(Object lock) {
-		CallerHolds.leave(this, lock);
-	}
-
-	/**
-	 * Returns the latest grant of a lock that the calling thread has on record, or null.
-	 */
-	public @Nullable Hold find(Object lock) {
-		return CallerHolds.find(this, lock);
-	}
-
-	/**
-	 * Returns the manual locks of the calling thread, in the order of their acquisition.
-	 * A lost grant is included even if nested code has acquired the lock anew, because
-	 * that code may write what was read under the lost grant.
+	 * Returns the locks that the calling thread has acquired, in that order.
 	 */
 	public List<Hold> manualLocks() {
-		return CallerHolds.manual(this);
+		return CallerHolds.acquired(this);
 	}
 
 	/**
-	 * Returns the holds of the calling thread that have a guard of this node. A grant
-	 * that is both bound and manual, as that of {@code @Locked} is, counts as bound.
+	 * Returns the holds of the calling thread that this node has been granted, each grant
+	 * once.
 	 */
 	public List<Hold> guardedHolds() {
 		List<Hold> all = CallerHolds.all();
@@ -146,9 +121,9 @@ public final class NodeFencing {
 		// A cluster takes all tokens and terms of a partition from one counter.
 		Map<Map.Entry<String, Long>, Hold> holds = new LinkedHashMap<>();
 		for (Hold hold : all) {
-			WriteGuard guard = hold.guard();
-			if (guard != null && guard.node() == this && !guard.waived().getAsBoolean()) {
-				holds.putIfAbsent(Map.entry(guard.name(), guard.token()), hold);
+			Hold.Origin origin = hold.origin();
+			if (origin != null && origin.node() == this && !hold.isWaived()) {
+				holds.putIfAbsent(Map.entry(origin.name(), origin.token()), hold);
 			}
 		}
 		return List.copyOf(holds.values());
@@ -164,7 +139,7 @@ public final class NodeFencing {
 
 	public static @Nullable Hold findLost(List<Hold> guarded) {
 		for (Hold hold : guarded) {
-			if (!Objects.requireNonNull(hold.guard()).held().getAsBoolean()) {
+			if (!hold.allowsWrites()) {
 				return hold;
 			}
 		}
@@ -190,7 +165,7 @@ public final class NodeFencing {
 		countRefusal();
 		return new StaleWriteException(
 				"The write to the " + target + " was refused, and nothing was written, because its thread has lost the "
-						+ lost + ". " + ((lost.isManual()) ? Hold.UNLOCK_ADVICE : "Stop the work that depends on it"));
+						+ lost + ". " + Objects.requireNonNullElse(lost.unlockAdvice(), "Stop the work that depends on it"));
 	}
 
 	public void countRefusal() {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of what is granted
  */
 public final class Wait<T> {
+
+	private final PrimitiveId primitive;
 
 	private final LongFunction<CompletableFuture<Result>> request;
 
@@ -71,7 +74,8 @@ public final class Wait<T> {
 	 */
 	private int asked;
 
-	Wait(LongFunction<CompletableFuture<Result>> request, CompletableFuture<Optional<T>> outcome) {
+	Wait(PrimitiveId primitive, LongFunction<CompletableFuture<Result>> request, CompletableFuture<Optional<T>> outcome) {
+		this.primitive = primitive;
 		this.request = request;
 		this.outcome = outcome;
 	}
@@ -89,6 +93,10 @@ public final class Wait<T> {
 	 */
 	public long number() {
 		return this.number;
+	}
+
+	public PrimitiveId primitive() {
+		return this.primitive;
 	}
 
 	CompletableFuture<Result> ask() {

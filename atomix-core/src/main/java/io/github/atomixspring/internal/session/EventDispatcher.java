@@ -42,16 +42,17 @@ final class EventDispatcher {
 
 	private static final Logger logger = LoggerFactory.getLogger(EventDispatcher.class);
 
-	private final Map<PrimitiveId, List<EventHandler>> handlers = new ConcurrentHashMap<>();
+	/** By a {@link PrimitiveId}, or by the code of a type. */
+	private final Map<Object, List<EventHandler>> handlers = new ConcurrentHashMap<>();
 
 	private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
 
 	private final Set<Consumer<String>> outageListeners = Collections.synchronizedSet(new LinkedHashSet<>());
 
 	/**
-	 * Adds a handler of the events of a primitive and of the states.
+	 * Adds a handler of the events of a primitive or a type, and of the states.
 	 */
-	Registration subscribe(PrimitiveId source, EventHandler handler) {
+	Registration subscribe(Object source, EventHandler handler) {
 		Objects.requireNonNull(source, "'source' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
 		// A wrapper, so that the same handler can be subscribed twice.
@@ -93,6 +94,7 @@ final class EventDispatcher {
 		PrimitiveId source = event.source();
 		if (source != null) {
 			event(this.handlers.getOrDefault(source, List.of()), event);
+			event(this.handlers.getOrDefault(source.type(), List.of()), event);
 		}
 		else {
 			this.handlers.values().forEach((list) -> event(list, event));

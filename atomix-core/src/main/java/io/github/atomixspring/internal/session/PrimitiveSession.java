@@ -28,8 +28,10 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +181,11 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	 * @return the registration
 	 */
 	Registration subscribe(PrimitiveId source, EventHandler handler);
+
+	/**
+	 * Does the same for all primitives of a type.
+	 */
+	Registration subscribe(PrimitiveType type, EventHandler handler);
 
 	/**
 	 * Returns whether the state is {@link SessionState#CONNECTED}, by looking at the

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.hold;
 
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CallerHolds}, through the {@link NodeFencing} that keeps the record.
+ * Tests for {@link CallerHolds} and {@link ThreadLock}.
  */
 class CallerHoldsTests {
 
@@ -41,17 +40,17 @@ class CallerHoldsTests {
 
 	@Test
 	void holdIsBoundUntilItsOutermostBindingEnds() {
-		Hold hold = Hold.bound("job", "report", 7, this.held::get, null);
-		Registration outer = CallerHolds.bind(hold);
-		CallerHolds.bind(hold).close();
+		Hold hold = Hold.on(null, "job", "report", 7, this.held::get);
+		Registration outer = CallerHolds.bind(List.of(hold), null);
+		CallerHolds.bind(List.of(hold), null).close();
 		assertThat(CallerHolds.bound()).singleElement().satisfies((bound) -> {
 			assertThat(List.of(bound.kind(), bound.name(), bound.token())).containsExactly("job", "report", 7L);
-			assertThat(bound.held().getAsBoolean()).isTrue();
+			assertThat(bound.isHeld()).isTrue();
 		});
 		assertThat(this.node.guardedHolds()).isEmpty();
 		outer.close();
 		assertThat(CallerHolds.bound()).isEmpty();
-		try (Registration again = CallerHolds.bind(hold)) {
+		try (Registration again = CallerHolds.bind(List.of(hold), null)) {
 			outer.close();
 			assertThat(CallerHolds.bound()).containsExactly(hold);
 		}
@@ -61,9 +60,9 @@ class CallerHoldsTests {
 	void lockIsOnRecordUntilItsLastUnlock() {
 		Hold hold = acquire("a", 1);
 		assertThat(acquire("a", 1)).isSameAs(hold);
-		this.node.unlocking("a");
+		unlock("a");
 		assertThat(this.node.manualLocks()).containsExactly(hold);
-		this.node.unlocking("a");
+		unlock("a");
 		assertThat(this.node.manualLocks()).isEmpty();
 	}
 
@@ -74,10 +73,10 @@ class CallerHoldsTests {
 		Hold second = acquire("a", 2);
 		Hold third = acquire("a", 3);
 		assertThat(this.node.manualLocks()).containsExactly(second, third);
-		this.node.unlocking("a");
-		this.node.unlocking("a");
+		unlock("a");
+		unlock("a");
 		assertThat(this.node.manualLocks()).containsExactly(second);
-		this.node.unlocking("a");
+		unlock("a");
 		assertThat(this.node.manualLocks()).isEmpty();
 	}
 
@@ -94,10 +93,68 @@ class CallerHoldsTests {
 	}
 
 	@Test
+	void lockOfEarlierWorkCanBeReenteredAndOnlyThenFencesAgain() {
+		Hold hold;
+		try (Registration request = CallerHolds.scope()) {
+			hold = acquire("a", 1);
+		}
+		assertThat(acquire("a", 1)).isSameAs(hold);
+		assertThat(this.node.manualLocks()).containsExactly(hold);
+		unlock("a");
+		assertThat(this.node.manualLocks()).isEmpty();
+		assertThat(new ThreadLock(this.node, "a").entered()).isSameAs(hold);
+		unlock("a");
+		assertThat(new ThreadLock(this.node, "a").canReenter()).isFalse();
+	}
+
+	@Test
+	void lockThatOnlyATransactionKeepsCanBeReenteredButDoesNotFence() {
+		Hold hold = acquire("a", 1);
+		assertThat(hold.join()).isTrue();
+		unlock("a");
+		assertThat(this.node.manualLocks()).isEmpty();
+		assertThat(acquire("a", 1)).isSameAs(hold);
+		unlock("a");
+		hold.leave();
+		assertThat(new ThreadLock(this.node, "a").canReenter()).isFalse();
+		assertThat(hold.join()).isFalse();
+	}
+
+	@Test
+	void lostLocksOfEarlierWorkDoNotPileUp() {
+		this.held.set(false);
+		for (int i = 0; i < 1_000; i++) {
+			try (Registration request = CallerHolds.scope()) {
+				acquire("lease-" + i, 1 + i);
+			}
+		}
+		assertThat(IntStream.range(0, 1_000).filter((i) -> new ThreadLock(this.node, "lease-" + i).entered() != null))
+			.contains(999)
+			.hasSizeLessThanOrEqualTo(64);
+	}
+
+	@Test
+	void viewIsTheInnermostOfItsType() {
+		try (Registration outer = CallerHolds.bindView("outer"); Registration number = CallerHolds.bindView(7)) {
+			try (Registration inner = CallerHolds.bindView("inner")) {
+				assertThat(CallerHolds.view(String.class)).isEqualTo("inner");
+				assertThat(CallerHolds.view(Integer.class)).isEqualTo(7);
+			}
+			assertThat(CallerHolds.view(String.class)).isEqualTo("outer");
+		}
+		assertThat(CallerHolds.view(String.class)).isNull();
+	}
+
+	@Test
 	void holdForSharedDataDoesNotFenceTransactions() {
-		WriteGuard guard = new WriteGuard(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, this.held::get,
-				new PendingWrites(), 0);
-		Hold hold = Hold.bound(Hold.TASK, "mails/1", 7, this.held::get, guard);
+		Hold hold = new Hold(Hold.TASK, "mails/1", new Hold.Origin(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, 0)) {
+
+			@Override
+			public boolean isHeld() {
+				return true;
+			}
+
+		};
 		try (Registration bound = CallerHolds.bindForSharedData(hold)) {
 			assertThat(CallerHolds.bound()).isEmpty();
 			assertThat(this.node.guardedHolds()).containsExactly(hold);
@@ -108,9 +165,9 @@ class CallerHoldsTests {
 	@Test
 	void transactionTellsALockThatItHasItsRow() {
 		AtomicInteger calls = new AtomicInteger();
-		Hold hold = Hold.manual("a", 1, this.held::get, null, users());
+		Hold hold = Hold.on(null, Hold.LOCK, "a", 1, this.held::get);
 		hold.fenced();
-		hold.refreshEntitiesWith(calls::incrementAndGet);
+		hold.refreshEntitiesWith(() -> calls.incrementAndGet() > 0);
 		hold.fenced();
 		assertThat(calls).hasValue(1);
 	}
@@ -118,8 +175,8 @@ class CallerHoldsTests {
 	@Test
 	void recordOfAThreadThatNeverUnlocksIsLimited() throws Exception {
 		FutureTask<?> work = new FutureTask<>(() -> {
-			Hold intact = Hold.manual("intact", 1, () -> true, null, users());
-			this.node.acquired("intact", intact);
+			Hold intact = Hold.on(null, Hold.LOCK, "intact", 1, () -> true);
+			new ThreadLock(this.node, "intact").enter(intact);
 			this.held.set(false);
 			IntStream.range(1, 10_000).forEach((i) -> acquire("lease-" + i, 1 + i));
 			assertThat(this.node.manualLocks()).hasSize(10_000);
@@ -137,10 +194,10 @@ class CallerHoldsTests {
 		field.setAccessible(true);
 		ThreadLocal<?> records = (ThreadLocal<?>) field.get(null);
 		FutureTask<?> work = new FutureTask<>(() -> {
-			CallerHolds.bind(Hold.bound("job", "report", 7, this.held::get, null)).close();
+			CallerHolds.bind(List.of(Hold.on(null, "job", "report", 7, this.held::get)), null).close();
 			assertThat(records.get()).isNull();
 			acquire("a", 1);
-			this.node.unlocking("a");
+			unlock("a");
 			assertThat(records.get()).isNull();
 		}, null);
 		new Thread(work).start();
@@ -148,11 +205,19 @@ class CallerHoldsTests {
 	}
 
 	private Hold acquire(String name, long token) {
-		return this.node.acquired(name, Hold.manual(name, token, this.held::get, null, users()));
+		ThreadLock lock = new ThreadLock(this.node, name);
+		if (lock.reenter((present) -> present.token() == token) == null) {
+			lock.enter(Hold.on(null, Hold.LOCK, name, token, this.held::get));
+		}
+		return lock.entered();
 	}
 
-	private static GrantUsers users() {
-		return new GrantUsers(() -> CompletableFuture.completedFuture(null));
+	private void unlock(String name) {
+		ThreadLock lock = new ThreadLock(this.node, name);
+		Hold hold = lock.entered();
+		if (lock.leave()) {
+			hold.leave();
+		}
 	}
 
 }

@@ -49,6 +49,7 @@ import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -71,7 +72,7 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 
 	private final SerialExecutor deliveries = SerialExecutor.mailbox();
 
-	private final Map<PrimitiveId, List<EventHandler>> handlers = new ConcurrentHashMap<>();
+	private final Map<Object, List<EventHandler>> handlers = new ConcurrentHashMap<>();
 
 	private final Map<Long, CompletableFuture<Result>> pending = new ConcurrentHashMap<>();
 
@@ -140,11 +141,11 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	}
 
 	/**
-	 * Returns how many handlers are subscribed.
+	 * Returns how many handlers are subscribed to single primitives.
 	 * @return the number
 	 */
 	public int subscriptions() {
-		return this.handlers.values().stream().mapToInt(List::size).sum();
+		return this.handlers.entrySet().stream().filter((entry) -> entry.getKey() instanceof PrimitiveId).mapToInt((entry) -> entry.getValue().size()).sum();
 	}
 
 	/**
@@ -313,7 +314,7 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 		deliver(() -> {
 			PrimitiveId source = event.source();
 			this.handlers.forEach((primitive, list) -> {
-				if (source == null || source.equals(primitive)) {
+				if (source == null || source.equals(primitive) || primitive.equals(source.type())) {
 					list.forEach((handler) -> handler.onEvent(event));
 				}
 			});
@@ -439,6 +440,15 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 
 	@Override
 	public Registration subscribe(PrimitiveId source, EventHandler handler) {
+		return add(source, handler);
+	}
+
+	@Override
+	public Registration subscribe(PrimitiveType type, EventHandler handler) {
+		return add(type.code(), handler);
+	}
+
+	private Registration add(Object source, EventHandler handler) {
 		List<EventHandler> list = this.handlers.computeIfAbsent(source, (key) -> new CopyOnWriteArrayList<>());
 		list.add(handler);
 		return () -> list.remove(handler);

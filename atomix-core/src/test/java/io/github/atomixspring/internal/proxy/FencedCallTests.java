@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -54,7 +53,7 @@ import io.github.atomixspring.internal.session.Placement;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -104,7 +103,7 @@ class FencedCallTests {
 
 	private final SharedData other = new SharedData(this.otherSession);
 
-	private final DistributedLock lock = Locks.create(this.session, "visits", NOTHING);
+	private final DistributedLock lock = TestLocks.of(this.session, "visits");
 
 	private final ExecutorService threads = Executors.newSingleThreadExecutor();
 
@@ -244,8 +243,8 @@ class FencedCallTests {
 
 	@Test
 	void refusalNamesTheLockThatIsLostAmongSeveral() {
-		DistributedLock outer = Locks.create(this.session, "outer", NOTHING);
-		DistributedLock inner = Locks.create(this.session, "inner", NOTHING);
+		DistributedLock outer = TestLocks.of(this.session, "outer");
+		DistributedLock inner = TestLocks.of(this.session, "inner");
 		outer.lock();
 		this.lock.lock();
 		inner.lock();
@@ -280,11 +279,9 @@ class FencedCallTests {
 	@MethodSource("asyncCalls")
 	void releaseWaitsForAWriteForWhichNobodyWaits(Function<SharedData, CompletableFuture<?>> call) throws Exception {
 		LockHandle handle = this.lock.async().lock().join();
-		WriteGuard guard = WriteGuard.of(handle);
 		this.session.unlink();
 		CompletableFuture<?> write;
-		try (Registration bound = CallerHolds
-			.bind(Hold.bound(Hold.LOCK, "visits", guard.token(), guard.held(), guard))) {
+		try (Registration bound = CallerHolds.bind(List.of(Hold.of(handle)), null)) {
 			write = call.apply(this.data);
 		}
 		CompletableFuture<Void> release = handle.unlock();
@@ -379,8 +376,8 @@ class FencedCallTests {
 	@Test
 	void boundHoldIsNotToldToUnlock() {
 		this.lock.lock();
-		WriteGuard guard = WriteGuard.of(this.lock);
-		try (Registration bound = CallerHolds.bind(Hold.bound("job", "report", guard.token(), () -> true, guard))) {
+		Hold lock = Hold.of(this.lock);
+		try (Registration bound = CallerHolds.bind(List.of(Hold.on(lock, "job", "report", lock.token(), () -> true)), null)) {
 			force();
 			assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> this.data.number.set(2))
 				.withMessageContaining("job 'report'")
@@ -394,8 +391,8 @@ class FencedCallTests {
 		DistributedLeaderElection rival = Elections.create(this.otherSession, "chief", NOTHING);
 		long term = election.campaign("own").term();
 		rival.campaign("other");
-		WriteGuard guard = ((TermAwareElection) election).guard(term, () -> true);
-		try (Registration bound = CallerHolds.bind(Hold.bound("election", "chief", term, () -> true, guard))) {
+		Hold leadership = ((TermAwareElection) election).hold(term, () -> true);
+		try (Registration bound = CallerHolds.bind(List.of(leadership), null)) {
 			this.data.number.set(2);
 			rival.anoint("other");
 			assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> this.data.number.set(3))
@@ -439,7 +436,7 @@ class FencedCallTests {
 	void ownGuardOfATransactionIsNotCountedAsARefusal() {
 		this.lock.lock();
 		TransactionResult<Object> result = this.data.transactions.execute((transaction) -> {
-			transaction.requireLock(Locks.create(this.session, "free", NOTHING), 1);
+			transaction.requireLock(TestLocks.of(this.session, "free"), 1);
 			return putInto(transaction);
 		});
 		assertThat(result.cause()).isEqualTo(new PrimitiveInfo(PrimitiveType.LOCK, "free"));
@@ -481,10 +478,10 @@ class FencedCallTests {
 	@Test
 	void lockOfAnotherClusterDoesNotCount() {
 		FakeSession foreign = new FakeCluster().connect("own");
-		DistributedLock foreignLock = Locks.create(foreign, "visits", NOTHING);
+		DistributedLock foreignLock = TestLocks.of(foreign, "visits");
 		foreignLock.lock();
-		WriteGuard guard = WriteGuard.of(foreignLock);
-		try (Registration bound = CallerHolds.bind(Hold.bound(Hold.LOCK, "visits", guard.token(), () -> true, guard))) {
+		Hold lock = Hold.of(foreignLock);
+		try (Registration bound = CallerHolds.bind(List.of(lock), null)) {
 			this.lock.lock();
 			this.lock.unlock();
 			assertThat(this.data.number.incrementAndGet()).isEqualTo(2);
@@ -500,7 +497,7 @@ class FencedCallTests {
 		this.lock.lock();
 		this.data.number.set(1);
 		assertThat(this.session.submitted(Fenced.class)).isEmpty();
-		Locks.create(this.session, "lock{number}", NOTHING).lock();
+		TestLocks.of(this.session, "lock{number}").lock();
 		this.data.number.set(1);
 		assertThat(this.session.submitted(Fenced.class).get(0).guards()).extracting((guard) -> guard.primitive().name())
 			.containsExactly("lock{number}");
@@ -514,7 +511,7 @@ class FencedCallTests {
 		int overhead = Fenced.bytesOf(PrimitiveId.of(PrimitiveType.LOCK, "000"));
 		String suffix = "ä".repeat((512 - overhead) / 2) + "x".repeat((512 - overhead) % 2);
 		List<DistributedLock> locks = IntStream.range(100, 612)
-			.mapToObj((i) -> Locks.create(this.session, i + suffix, NOTHING))
+			.mapToObj((i) -> TestLocks.of(this.session, i + suffix))
 			.toList();
 		locks.forEach(DistributedLock::lock);
 		this.data.number.set(1);
@@ -527,7 +524,7 @@ class FencedCallTests {
 
 	@Test
 	void writeWithTooManyGuardsIsRefused() {
-		IntStream.range(0, Fenced.MAX_GUARDS).forEach((i) -> Locks.create(this.session, "lock-" + i, NOTHING).lock());
+		IntStream.range(0, Fenced.MAX_GUARDS).forEach((i) -> TestLocks.of(this.session, "lock-" + i).lock());
 		this.data.number.set(1);
 		assertThat(this.session.submitted(Fenced.class).get(0).guards()).hasSize(Fenced.MAX_GUARDS);
 		assertOneMoreLockIsTooMany();
@@ -633,7 +630,7 @@ class FencedCallTests {
 	}
 
 	private void force() {
-		DistributedLock theirs = Locks.create(this.otherSession, "visits", NOTHING);
+		DistributedLock theirs = TestLocks.of(this.otherSession, "visits");
 		assertThat(theirs.forceUnlock(theirs.holder().orElseThrow().fencingToken())).isTrue();
 	}
 

@@ -35,7 +35,7 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.map.DistributedNavigableMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -124,7 +124,7 @@ class FinishedCallsTests {
 
 	@Test
 	void lockHandlesAreNotKept() {
-		AsyncDistributedLock lock = Locks.create(this.session, "a", NOTHING).async();
+		AsyncDistributedLock lock = TestLocks.of(this.session, "a").async();
 		finish(lock.lock());
 		finish(lock.lock(TIMEOUT));
 		finish(lock.tryLock());
@@ -135,7 +135,7 @@ class FinishedCallsTests {
 
 	@Test
 	void releasedLockIsNotKept() {
-		finish(watch(Locks.create(this.session, "a", NOTHING)).async().lock());
+		finish(watch(TestLocks.of(this.session, "a")).async().lock());
 		assertCollected();
 	}
 

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
@@ -27,7 +29,12 @@ public final class NodeShutdown {
 	}
 
 	public static void close(DistributedPrimitive primitive) {
-		((AbstractPrimitive) primitive).closeWithNode();
+		if (primitive instanceof DistributedLock lock) {
+			TestLocks.close(lock);
+		}
+		else {
+			((AbstractPrimitive) primitive).closeWithNode();
+		}
 	}
 
 }

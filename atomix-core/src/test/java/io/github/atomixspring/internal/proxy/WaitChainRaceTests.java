@@ -38,7 +38,7 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import io.github.atomixspring.map.DistributedNavigableMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -84,7 +84,7 @@ class WaitChainRaceTests {
 
 	@Test
 	void noLockStaysHeld() throws Exception {
-		DistributedLock lock = Locks.create(this.session, "a", NOTHING);
+		DistributedLock lock = TestLocks.of(this.session, "a");
 		run((round, thread, random) -> {
 			switch (random.nextInt(3)) {
 				case 0 -> race(lock.async().lock(), LockHandle::unlock, true, random);

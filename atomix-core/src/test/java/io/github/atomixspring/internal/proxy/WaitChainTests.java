@@ -43,7 +43,7 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.lock.TestLocks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,11 +63,9 @@ class WaitChainTests {
 
 	private final FakeSession session = this.cluster.connect("n1");
 
-	private final DistributedLock lock = Locks.create(this.session, "a", () -> {
-	});
+	private final DistributedLock lock = TestLocks.of(this.session, "a");
 
-	private final DistributedLock other = Locks.create(this.cluster.connect("n2"), "a", () -> {
-	});
+	private final DistributedLock other = TestLocks.of(this.cluster.connect("n2"), "a");
 
 	private final Queue<String> ran = new ConcurrentLinkedQueue<>();
 

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
@@ -33,7 +32,6 @@ import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
@@ -159,7 +157,7 @@ class WaitListTests {
 	void acquisitionWithoutAnAnswerEndsEmptyAndLeavesNothing(long timeout) {
 		this.session.unlink();
 		Wait<Long> wait = this.own.begin();
-		this.own.waits.limitAcquisition(wait, Duration.ofMillis(timeout));
+		this.own.waits.limitAcquisition(wait, Duration.ofMillis(timeout), false);
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(wait.outcome()).isCompletedWithValue(Optional.empty());
 		this.session.link();
@@ -170,7 +168,7 @@ class WaitListTests {
 	void acquisitionWhoseRequestFailsAfterItsTimeEndsEmpty() {
 		CompletableFuture<Result> answer = new CompletableFuture<>();
 		Wait<Long> wait = this.own.waits.begin((number) -> answer);
-		this.own.waits.limitAcquisition(wait, Duration.ofMillis(10));
+		this.own.waits.limitAcquisition(wait, Duration.ofMillis(10), false);
 		this.cluster.advance(Duration.ofMillis(20));
 		answer.completeExceptionally(new UnavailableException("The cluster could not be reached", null));
 		assertThat(wait.outcome()).isCompletedWithValue(Optional.empty());
@@ -192,9 +190,7 @@ class WaitListTests {
 
 	private Wait<Long> acquireWithin(Duration timeout) {
 		Wait<Long> wait = this.own.begin();
-		try (Registration strict = StrictWaits.set(true)) {
-			this.own.waits.limitAcquisition(wait, timeout);
-		}
+		this.own.waits.limitAcquisition(wait, timeout, true);
 		return wait;
 	}
 
@@ -624,7 +620,7 @@ class WaitListTests {
 		}
 
 		@Override
-		public WaitList.Answer<Long> answer(Result result) {
+		public WaitList.Answer<Long> answer(PrimitiveId primitive, Result result) {
 			LockMessages.Reply reply = (LockMessages.Reply) result;
 			return switch (reply.status()) {
 				case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(reply.token());
@@ -634,8 +630,8 @@ class WaitListTests {
 		}
 
 		@Override
-		public Command withdrawal(long number) {
-			return new LockMessages.Release(LOCK, number);
+		public Command withdrawal(PrimitiveId primitive, long number) {
+			return new LockMessages.Release(primitive, number);
 		}
 
 		@Override

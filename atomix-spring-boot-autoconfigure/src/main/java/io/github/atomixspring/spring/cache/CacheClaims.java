@@ -46,7 +46,6 @@ import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.CacheStore.Reader;
 import org.apache.commons.logging.Log;
@@ -215,10 +214,8 @@ final class CacheClaims {
 	// Without a cluster, the caller loads the value itself instead of blaming another
 	// loader.
 	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock, Duration timeout) {
-		try (Registration strict = StrictWaits.set(true)) {
-			// Other callers share the load, so one who cancels must not end the wait.
-			return (timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout)).copy();
-		}
+		// Other callers share the load, so one who cancels must not end the wait.
+		return StrictWaits.call(true, () -> timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout)).copy();
 	}
 
 	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited,

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
@@ -136,8 +136,10 @@ class Candidacy {
 		return this.state.term() <= term && isElected(term);
 	}
 
-	@Nullable WriteGuard guard(long term, BooleanSupplier held) {
-		return (this.election instanceof TermAwareElection terms) ? terms.guard(term, held) : null;
+	Hold hold(long term) {
+		BooleanSupplier held = () -> excludesOthers(term);
+		return (this.election instanceof TermAwareElection terms) ? terms.hold(term, held)
+				: Hold.on(null, Hold.ELECTION, election(), term, held);
 	}
 
 	private boolean isElected(long term) {

@@ -31,10 +31,10 @@ import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.OuterGrants;
 import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
-import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
@@ -61,7 +61,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 				: new Rejection(this.guarded, this::notLeader, null);
 		// Other methods wait on the thread of their caller.
 		List<Hold> awaited = (decision instanceof LeaderPermit permit
-				&& this.guarded.resultKind() == ResultKind.REACTIVE) ? List.of(permit.argument().hold()) : List.of();
+				&& this.guarded.resultKind() == ResultKind.REACTIVE) ? permit.holds() : List.of();
 		return new Request(FormerHolders.awaitAsync(awaited, DaemonThreads.PER_TASK).thenApply((ended) -> decision),
 				() -> {
 					if (work != null) {
@@ -129,6 +129,11 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		}
 
 		@Override
+		public List<Hold> holds() {
+			return List.of(this.argument.hold());
+		}
+
+		@Override
 		public RuntimeException stale(String message) {
 			return new StaleTokenException(message);
 		}
@@ -154,8 +159,8 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		}
 
 		private @Nullable Object proceedUntilRevoked(Invoker call) throws Throwable {
-			WorkScope scope = new WorkScope(new Grant("election", this.guard.election, this.argument.term(),
-					this.argument::isLeader, false, true));
+			WorkScope scope = new WorkScope(Hold.on(null, Hold.ELECTION, this.guard.election, this.argument.term(),
+					this.argument::isLeader), Protection.CURRENT_ROWS);
 			Object result;
 			try (Registration listener = this.argument.addRevocationListener(() -> scope.giveUp(Reason.REVOCATION))) {
 				result = scope.run(call);

@@ -16,18 +16,17 @@
 
 package io.github.atomixspring.spring.election;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -48,15 +47,16 @@ import org.springframework.util.Assert;
  */
 public final class Leadership {
 
-	private static final ThreadLocal<@Nullable Leadership> current = new ThreadLocal<>();
-
 	private final Candidacy candidacy;
 
 	private final long term;
 
+	private final Hold hold;
+
 	Leadership(Candidacy candidacy, long term) {
 		this.candidacy = candidacy;
 		this.term = term;
+		this.hold = candidacy.hold(term);
 	}
 
 	/**
@@ -64,7 +64,7 @@ public final class Leadership {
 	 * @return the leadership, or empty outside a call that runs as the leader
 	 */
 	public static Optional<Leadership> current() {
-		return Optional.ofNullable(current.get());
+		return Optional.ofNullable(CallerHolds.view(Leadership.class));
 	}
 
 	/**
@@ -158,24 +158,15 @@ public final class Leadership {
 	}
 
 	void awaitFormerLeader() {
-		FormerHolders.await(List.of(hold()), () -> false);
+		FormerHolders.await(List.of(this.hold), () -> false);
 	}
 
 	Hold hold() {
-		BooleanSupplier held = () -> this.candidacy.excludesOthers(this.term);
-		return Hold.bound("election", election(), this.term, held, this.candidacy.guard(this.term, held));
+		return this.hold;
 	}
 
 	Registration bindAtOnce() {
-		Registration bound = ThreadLocals.bind(current, this);
-		Hold hold = hold();
-		Registration scope = new WorkScope(
-				new Grant(hold.kind(), hold.name(), this.term, hold.held(), true, true, hold.guard()))
-			.bind();
-		return () -> {
-			scope.close();
-			bound.close();
-		};
+		return new WorkScope(this.hold, EnumSet.allOf(Protection.class), () -> CallerHolds.bindView(this), null).bind();
 	}
 
 	@Override

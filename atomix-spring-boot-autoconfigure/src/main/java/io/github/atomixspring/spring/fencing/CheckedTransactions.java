@@ -19,6 +19,8 @@ package io.github.atomixspring.spring.fencing;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.jpa.UnflushedChanges;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 	 */
 	private static final ThreadLocal<@Nullable Check> current = new ThreadLocal<>();
 
-	static void join(Fence fence) {
+	static void join(Hold fence) {
 		Check check = current.get();
 		if (check != null) {
 			check.fences.add(fence);
@@ -70,7 +72,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 		if (status.isReadOnly()) {
 			return;
 		}
-		Check check = new Check(this.manager, status, Fence.currentWith(this.transactions.manualLocks()));
+		Check check = new Check(this.manager, status, CallerHolds.boundWith(this.transactions.manualLocks()));
 		this.transactions.checkWith(check);
 		if (status.isNewSynchronization()) {
 			TransactionSynchronizationManager.registerSynchronization(check);
@@ -84,7 +86,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 
 		private final DefaultTransactionStatus status;
 
-		private final List<Fence> fences;
+		private final List<Hold> fences;
 
 		private @Nullable EarlyBegin earlyBegin;
 
@@ -94,7 +96,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 
 		private @Nullable StaleTokenException refusal;
 
-		Check(AbstractPlatformTransactionManager manager, DefaultTransactionStatus status, List<Fence> fences) {
+		Check(AbstractPlatformTransactionManager manager, DefaultTransactionStatus status, List<Hold> fences) {
 			this.manager = manager;
 			this.status = status;
 			this.fences = new ArrayList<>(fences);
@@ -127,7 +129,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 		public void beforeCommit() {
 			this.committing = true;
 			if (!this.fences.isEmpty()) {
-				this.fences.forEach(Fence::ensureHeld);
+				this.fences.forEach(StaleTokenException::requireHeld);
 				// JPA sends its updates during the commit, which can take long.
 				UnflushedChanges.followWith(this.manager, this.status, () -> {
 					this.refusal = findLoss();
@@ -158,7 +160,7 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 
 		private @Nullable StaleTokenException findLoss() {
 			try {
-				this.fences.forEach(Fence::ensureHeld);
+				this.fences.forEach(StaleTokenException::requireHeld);
 				return null;
 			}
 			catch (StaleTokenException ex) {

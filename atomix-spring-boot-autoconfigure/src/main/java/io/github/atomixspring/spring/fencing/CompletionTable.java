@@ -110,7 +110,7 @@ final class CompletionTable {
 			return insert.apply(FenceDatabase.MAX_WAIT_SECONDS);
 		}
 		// A later attempt may end this one, since it does the same work instead.
-		Claim claim = new Claim(row, false, work.grant().token(), work.grant().held());
+		Claim claim = new Claim(row, false, work.hold().token(), work.hold()::isHeld);
 		TransactionMarks marks = new TransactionMarks(this.database);
 		marks.show(claim);
 		Map<String, String> gate = Map.of(row, TransactionMarks.EXCLUSIVE);

@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
 import org.apache.commons.logging.Log;
@@ -35,7 +36,7 @@ import org.springframework.transaction.TransactionSystemException;
  *
  * @param ofJpa whether the connection may belong to an entity manager
  */
-record EarlyBegin(Fence fence, Connection connection, boolean ofJpa, long nanoTime) {
+record EarlyBegin(Hold fence, Connection connection, boolean ofJpa, long nanoTime) {
 
 	private static final Log logger = LogFactory.getLog(EarlyBegin.class);
 

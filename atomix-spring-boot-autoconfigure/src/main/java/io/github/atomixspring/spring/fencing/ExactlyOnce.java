@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
-import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
@@ -153,7 +153,7 @@ public final class ExactlyOnce {
 		private Source(String kind, String name) {
 			this.table = new CompletionTable(ExactlyOnce.this.database, kind, name);
 			this.name = name;
-			this.tasks = Grant.TASK.equals(kind);
+			this.tasks = Hold.TASK.equals(kind);
 		}
 
 		/**

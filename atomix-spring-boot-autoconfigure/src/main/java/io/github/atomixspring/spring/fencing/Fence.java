@@ -16,20 +16,15 @@
 
 package io.github.atomixspring.spring.fencing;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
-import io.github.atomixspring.internal.spring.ReleasableHold;
-import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -89,15 +84,14 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 * The kind for tasks and their ordering keys. Their rows are deleted when they have
 	 * not been used for an hour.
 	 */
-	public static final String TASK = Grant.TASK;
+	public static final String TASK = Hold.TASK;
 
 	/**
 	 * Fences the transactions that the calling thread begins from now on.
 	 * @return a handle that the same thread must close to unbind the fence
 	 */
 	public Registration bind() {
-		Grant grant = new Grant(this.kind, this.name, this.token, new ApplicationHold(this.held), true, false);
-		return new WorkScope(grant).bind();
+		return new WorkScope(new ApplicationHold(this), Protection.FENCING).bind();
 	}
 
 	/**
@@ -106,110 +100,35 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 * @throws StaleTokenException if there may be a later holder
 	 */
 	public static void joinTransactions() {
-		Hold hold = CallerHolds.innermost();
-		Assert.state(hold != null, "No fence is bound to this thread");
+		List<Hold> bound = CallerHolds.bound();
+		Assert.state(!bound.isEmpty(), "No fence is bound to this thread");
 		if (Libraries.TRANSACTIONS) {
-			OpenTransactions.join(List.of(of(hold)));
+			OpenTransactions.join(List.of(bound.getLast()));
 		}
-	}
-
-	private static Fence of(Hold hold) {
-		return new Fence(hold.kind(), hold.name(), hold.token(),
-				(hold.isManual()) ? new ManualHold(hold) : hold.held());
-	}
-
-	static List<Fence> current() {
-		List<Fence> fences = new ArrayList<>();
-		for (Hold hold : CallerHolds.bound()) {
-			fences.add(of(hold));
-		}
-		return fences;
-	}
-
-	/**
-	 * Returns the bound fences, and those of the given locks that are not among them.
-	 */
-	static List<Fence> currentWith(List<Hold> locks) {
-		List<Fence> fences = current();
-		if (locks.isEmpty()) {
-			return fences;
-		}
-		Set<List<Object>> bound = new HashSet<>();
-		fences.forEach((fence) -> bound.add(List.of(fence.kind, fence.name, fence.token)));
-		for (Hold lock : locks) {
-			if (!bound.contains(List.of(LOCK, lock.name(), lock.token()))) {
-				fences.add(of(lock));
-			}
-		}
-		return fences;
-	}
-
-	boolean isElection() {
-		return "election".equals(this.kind);
-	}
-
-	/**
-	 * Returns whether the application has bound this fence, so that other processes may
-	 * already be using its token.
-	 */
-	boolean isFromApplication() {
-		return this.held instanceof ApplicationHold;
-	}
-
-	boolean isReleased() {
-		return this.held instanceof ReleasableHold hold && hold.isReleased();
-	}
-
-	void ensureHeld() {
-		if (!this.held.getAsBoolean()) {
-			throw stale("this instance no longer holds it");
-		}
-	}
-
-	void ensureHeldForStatement() {
-		if (!this.held.getAsBoolean()) {
-			throw refusal("The statement under the " + this + " was not run: this instance no longer holds it");
-		}
-	}
-
-	StaleTokenException stale(String reason) {
-		return refusal("The transaction under the " + this + " is rolled back: " + reason);
-	}
-
-	private StaleTokenException refusal(String problem) {
-		return new StaleTokenException(problem + ((this.held instanceof ManualHold) ? ". " + Hold.UNLOCK_ADVICE : ""));
 	}
 
 	@Override
 	public String toString() {
-		return this.kind + " '" + this.name + "' with the token " + this.token;
+		return new ApplicationHold(this).toString();
 	}
 
-	private record ApplicationHold(BooleanSupplier held) implements BooleanSupplier {
+	private static final class ApplicationHold extends Hold {
+
+		private final BooleanSupplier held;
+
+		ApplicationHold(Fence fence) {
+			super(fence.kind, fence.name, fence.token, null);
+			this.held = fence.held;
+		}
 
 		@Override
-		public boolean getAsBoolean() {
+		public boolean isHeld() {
 			return this.held.getAsBoolean();
 		}
 
-		// Transactions keep their fences in maps, which must not call the application.
 		@Override
-		public boolean equals(@Nullable Object other) {
-			return other instanceof ApplicationHold that && this.held == that.held;
-		}
-
-		@Override
-		public int hashCode() {
-			return System.identityHashCode(this.held);
-		}
-
-	}
-
-	private record ManualHold(Hold lock) implements BooleanSupplier {
-
-		@Override
-		public boolean getAsBoolean() {
-			return this.lock.held().getAsBoolean();
+		public boolean isFromApplication() {
+			return true;
 		}
 
 	}

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
-import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
 
 import org.springframework.dao.DuplicateKeyException;
@@ -63,21 +63,21 @@ final class FenceRows {
 		this.extraSeconds = Math.max(0, retention.minus(FenceCleanup.LIFETIME).toSeconds());
 	}
 
-	Row rowOf(Fence fence) {
+	Row rowOf(Hold fence) {
 		String key = key(fence);
 		return new Row(fence, key,
-				(fence.held() instanceof ReleasableHold hold)
-						? new Claim(key + " of " + hold.work(), false, fence.token(), hold)
-						: new Claim(key, true, fence.token(), fence.held()));
+				(fence.work().isPresent())
+						? new Claim(key + " of " + fence.work().getAsLong(), false, fence.token(), fence::isHeld)
+						: new Claim(key, true, fence.token(), fence::isHeld));
 	}
 
-	private String key(Fence fence) {
+	private String key(Hold fence) {
 		String name = fence.kind() + ":" + fence.name();
 		String lone = this.loneCluster.get();
 		// Such a cluster may be new at each start, so all its rows are cleaned up as
 		// those of locks are.
-		if (!lone.isEmpty() && !Fence.LOCK.equals(fence.kind()) && !Fence.TASK.equals(fence.kind())) {
-			name = Fence.LOCK + ":" + name;
+		if (!lone.isEmpty() && !fence.is(Hold.LOCK) && !fence.is(Hold.TASK)) {
+			name = Hold.LOCK + ":" + name;
 		}
 		return UNSAFE.matcher(name.substring(0, Math.min(name.length(), READABLE_LENGTH))).replaceAll("?") + "#"
 				+ this.database.digest((lone.isEmpty()) ? name : lone + "\n" + name);
@@ -91,12 +91,12 @@ final class FenceRows {
 	 * keys
 	 */
 	Map<String, Stored> take(Connection connection, TransactionMarks marks, int timeout, List<Row> rows) {
-		Fence first = rows.get(0).fence();
+		Hold first = rows.get(0).fence();
 		String awaited = rows.get(0).key() + ((rows.size() > 1) ? " and " + (rows.size() - 1) + " more" : "");
 		// A task is not postponed for the row of an election, because all other tasks of
 		// its listener need that row too.
-		RowWaits.Patience patience = first.isElection() ? RowWaits.Patience.full(awaited, timeout)
-				: RowWaits.Patience.of(awaited, Fence.LOCK.equals(first.kind()), timeout);
+		RowWaits.Patience patience = first.is(Hold.ELECTION) ? RowWaits.Patience.full(awaited, timeout)
+				: RowWaits.Patience.of(awaited, first.is(Hold.LOCK), timeout);
 		return onRow(connection, timeout, first,
 				() -> OldSnapshots.withoutSnapshot(connection, () -> raise(connection, marks, patience, rows)));
 	}
@@ -104,14 +104,14 @@ final class FenceRows {
 	/**
 	 * Sends the marks of a transaction that has borrowed the row of a fence.
 	 */
-	void show(Connection connection, TransactionMarks marks, int timeout, Fence fence) {
+	void show(Connection connection, TransactionMarks marks, int timeout, Hold fence) {
 		onRow(connection, timeout, fence, () -> {
 			marks.send(connection);
 			return true;
 		});
 	}
 
-	private <T> T onRow(Connection connection, int timeout, Fence fence, OldSnapshots.Statements<T> statements) {
+	private <T> T onRow(Connection connection, int timeout, Hold fence, OldSnapshots.Statements<T> statements) {
 		try (NetworkTimeout limit = NetworkTimeout.beyond(timeout, connection)) {
 			return statements.run();
 		}
@@ -142,7 +142,7 @@ final class FenceRows {
 	private Stored raise(Connection connection, String name, int timeout, Row row, String writtenAt)
 			throws SQLException {
 		FenceDialect dialect = this.database.dialect();
-		Fence fence = row.fence();
+		Hold fence = row.fence();
 		String from = " FROM " + name + " WHERE NAME = ?";
 		String raise = dialect.raise(name, writtenAt);
 		if (dialect == FenceDialect.H2) {
@@ -154,7 +154,7 @@ final class FenceRows {
 		}
 		else {
 			// Two that share a row would deadlock if they then had to raise it.
-			long stored = (fence.isElection() && this.terms.isStoredAt(placeOf(connection), fence)) ? this.database
+			long stored = (fence.is(Hold.ELECTION) && this.terms.isStoredAt(placeOf(connection), fence)) ? this.database
 				.execute(connection, timeout, "SELECT TOKEN" + from + dialect.readLatest(), row.key()) : 0;
 			if (stored >= fence.token() && stored != 0) {
 				return new Stored(stored, 0);
@@ -168,7 +168,7 @@ final class FenceRows {
 			.getFirst();
 	}
 
-	private boolean insert(Connection connection, int timeout, String key, Fence fence) throws SQLException {
+	private boolean insert(Connection connection, int timeout, String key, Hold fence) throws SQLException {
 		boolean inserted = this.database.insert(connection, timeout, key, fence.token());
 		// Another transaction has inserted the row first. Above READ_COMMITTED, this one
 		// reads from a snapshot and would never see that row, so a retry cannot help.
@@ -186,7 +186,7 @@ final class FenceRows {
 	 * Reads the token of a row without locking it.
 	 * @return zero if there is no row
 	 */
-	long read(Connection connection, Fence fence) {
+	long read(Connection connection, Hold fence) {
 		return onRow(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, fence,
 				() -> this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
 						"SELECT TOKEN FROM " + this.database.nameFor(connection) + " WHERE NAME = ?", key(fence)));
@@ -197,7 +197,7 @@ final class FenceRows {
 	 *
 	 * @param key the value of its column {@code NAME}
 	 */
-	record Row(Fence fence, String key, Claim claim) {
+	record Row(Hold fence, String key, Claim claim) {
 
 		/**
 		 * Returns whether it is among the rows of locks, and stays for the retention. The
@@ -205,7 +205,7 @@ final class FenceRows {
 		 * a leader would wait for the one that creates its row again.
 		 */
 		boolean isKeptLonger() {
-			return this.key.startsWith(Fence.LOCK + ":") && (this.fence.isFromApplication() || this.fence.isElection());
+			return this.key.startsWith(Hold.LOCK + ":") && (this.fence.isFromApplication() || this.fence.is(Hold.ELECTION));
 		}
 
 	}

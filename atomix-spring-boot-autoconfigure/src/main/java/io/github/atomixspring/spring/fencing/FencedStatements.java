@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class FencedStatements extends DelegatingDataSource implements InfrastructureProxy {
 
-	private final Supplier<List<Fence>> fences;
+	private final Supplier<List<Hold>> fences;
 
 	private final Function<DataSource, @Nullable StatementTransactions> transactions;
 
@@ -58,7 +59,7 @@ final class FencedStatements extends DelegatingDataSource implements Infrastruct
 	 * @param fences gives the fences of the calling thread
 	 * @param transactions answers null for a data source without a transaction manager
 	 */
-	FencedStatements(DataSource target, Supplier<List<Fence>> fences,
+	FencedStatements(DataSource target, Supplier<List<Hold>> fences,
 			Function<DataSource, @Nullable StatementTransactions> transactions) {
 		super(target);
 		this.fences = fences;
@@ -121,9 +122,9 @@ final class FencedStatements extends DelegatingDataSource implements Infrastruct
 
 		@Nullable Object execute(Statement statement, StatementKind kind, Invoker execution) throws Throwable {
 			this.begun |= kind == StatementKind.BEGIN;
-			List<Fence> current = (kind != StatementKind.READ) ? FencedStatements.this.fences.get() : List.of();
-			current.forEach(Fence::ensureHeldForStatement);
-			boolean locked = current.stream().anyMatch((fence) -> Fence.LOCK.equals(fence.kind()));
+			List<Hold> current = (kind != StatementKind.READ) ? FencedStatements.this.fences.get() : List.of();
+			current.forEach(StaleTokenException::requireHeldForStatement);
+			boolean locked = current.stream().anyMatch((fence) -> fence.is(Hold.LOCK));
 			StatementTransactions own = (locked && kind == StatementKind.WRITE && !this.begun
 					&& this.connection.getAutoCommit())
 							? FencedStatements.this.transactions.apply(obtainTargetDataSource()) : null;

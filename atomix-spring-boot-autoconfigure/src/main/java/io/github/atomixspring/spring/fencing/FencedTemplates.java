@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,7 @@ final class FencedTemplates implements BeanPostProcessor {
 		// proxy, and close it.
 		return (dataSource) -> (dataSource instanceof SmartDataSource || dataSource instanceof FencedStatements)
 				? dataSource
-				: new FencedStatements(dataSource, () -> Fence.currentWith(manual.manualLocks()), tables::statementsOf);
+				: new FencedStatements(dataSource, () -> CallerHolds.boundWith(manual.manualLocks()), tables::statementsOf);
 	}
 
 	// Before a test makes a spy of it. Unlike a template in a field, the bean is shared

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
@@ -47,18 +48,18 @@ final class FencedTransaction {
 
 	private final @Nullable FencedTransaction outer = innermost.get();
 
-	private final List<Fence> enclosing;
+	private final List<Hold> enclosing;
 
 	private final Set<List<String>> rows = new HashSet<>();
 
 	/** The fences whose rows a suspended transaction has locked for this one. */
-	private final Map<Fence, FencedTransaction> borrowed = new LinkedHashMap<>();
+	private final Map<Hold, FencedTransaction> borrowed = new LinkedHashMap<>();
 
 	/** The fences whose rows wait for the first statement of the application. */
-	private final Map<Fence, Boolean> deferred = new LinkedHashMap<>();
+	private final Map<Hold, Boolean> deferred = new LinkedHashMap<>();
 
 	/** The fences whose rows wait for the commit. */
-	private final Set<Fence> late = new LinkedHashSet<>();
+	private final Set<Hold> late = new LinkedHashSet<>();
 
 	private final Rows database;
 
@@ -72,13 +73,13 @@ final class FencedTransaction {
 
 	private @Nullable RuntimeException failure;
 
-	private FencedTransaction(List<Fence> enclosing, Rows database) {
+	private FencedTransaction(List<Hold> enclosing, Rows database) {
 		this.enclosing = enclosing;
 		this.database = database;
 		this.connected = database.routing() == null;
 	}
 
-	static FencedTransaction open(List<Fence> enclosing, Rows database) {
+	static FencedTransaction open(List<Hold> enclosing, Rows database) {
 		FencedTransaction transaction = new FencedTransaction(enclosing, database);
 		innermost.set(transaction);
 		return transaction;
@@ -89,7 +90,7 @@ final class FencedTransaction {
 		return (open != null && open.database.status() == status) ? open : null;
 	}
 
-	static void join(List<Fence> fences) {
+	static void join(List<Hold> fences) {
 		// The outermost first, so that the others can borrow its row.
 		Deque<FencedTransaction> active = new ArrayDeque<>();
 		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
@@ -109,8 +110,8 @@ final class FencedTransaction {
 	// The transaction of another manager around the current one keeps the row until it
 	// ends. If the lock went to the next holder before, that one would wait for the row,
 	// and this thread might wait for the lock again.
-	private void keepLockOf(Fence fence) {
-		CallerHolds.manual()
+	private void keepLockOf(Hold fence) {
+		CallerHolds.acquired()
 			.stream()
 			.filter((lock) -> lock.token() == fence.token() && lock.name().equals(fence.name()))
 			.forEach(this.kept::add);
@@ -120,7 +121,7 @@ final class FencedTransaction {
 	 * Returns the rows of the calling thread's transactions that wait for the former
 	 * holders of a fence, or have done so.
 	 */
-	static List<Rows> fencedBy(Fence fence) {
+	static List<Rows> fencedBy(Hold fence) {
 		List<Rows> found = new ArrayList<>(0);
 		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
 			if (open.rows.contains(row(fence)) || Stream.of(open.borrowed.keySet(), open.deferred.keySet())
@@ -170,21 +171,21 @@ final class FencedTransaction {
 	}
 
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
-	private void enter(List<Fence> fences, boolean checked) {
+	private void enter(List<Hold> fences, boolean checked) {
 		try {
-			for (List<Fence> batch : batches(fences)) {
+			for (List<Hold> batch : batches(fences)) {
 				if (!this.connected) {
 					batch.forEach((fence) -> this.deferred.merge(fence, checked, Boolean::logicalOr));
 				}
 				else if (hasTable()) {
 					batch.forEach(this.database::announce);
-					List<Fence> now = new ArrayList<>(batch.size());
+					List<Hold> now = new ArrayList<>(batch.size());
 					batch.forEach((fence) -> ((this.database.canWaitForCommit(fence)) ? this.late : now).add(fence));
 					borrowOrTake(now, checked);
 				}
 				// Only with the rows locked: whoever comes after this look waits for the
 				// end of the transaction, even if a row had been deleted.
-				batch.forEach(Fence::ensureHeld);
+				batch.forEach(StaleTokenException::requireHeld);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -201,11 +202,11 @@ final class FencedTransaction {
 	 * Divides fences into those whose rows one statement can take. Each kind has its own
 	 * limit on the wait, and a statement can write a row only once.
 	 */
-	private static List<List<Fence>> batches(List<Fence> fences) {
-		List<List<Fence>> batches = new ArrayList<>(1);
-		List<Fence> batch = new ArrayList<>();
+	private static List<List<Hold>> batches(List<Hold> fences) {
+		List<List<Hold>> batches = new ArrayList<>(1);
+		List<Hold> batch = new ArrayList<>();
 		Map<String, Long> tokens = new HashMap<>();
-		for (Fence fence : fences) {
+		for (Hold fence : fences) {
 			if (fence.isReleased()) {
 				continue;
 			}
@@ -221,9 +222,9 @@ final class FencedTransaction {
 		return batches;
 	}
 
-	private void borrowOrTake(List<Fence> fences, boolean checked) {
-		List<Fence> lent = new ArrayList<>(0);
-		List<Fence> own = new ArrayList<>(fences.size());
+	private void borrowOrTake(List<Hold> fences, boolean checked) {
+		List<Hold> lent = new ArrayList<>(0);
+		List<Hold> own = new ArrayList<>(fences.size());
 		fences.forEach((fence) -> ((borrow(fence)) ? lent : own).add(fence));
 		if (checked && !lent.isEmpty()) {
 			this.database.show(lent);
@@ -244,7 +245,7 @@ final class FencedTransaction {
 
 	// REQUIRES_NEW, or a second pool of the same database, would wait forever for a row
 	// that its own thread has locked.
-	private boolean borrow(Fence fence) {
+	private boolean borrow(Hold fence) {
 		for (FencedTransaction open = this.outer; open != null; open = open.outer) {
 			if (open.rows.contains(row(fence)) && sharesTableWith(open) && open.stillLocks(fence)) {
 				this.borrowed.put(fence, open);
@@ -275,7 +276,7 @@ final class FencedTransaction {
 		return this.location;
 	}
 
-	private boolean stillLocks(Fence fence) {
+	private boolean stillLocks(Hold fence) {
 		try {
 			take(List.of(fence), false);
 			return true;
@@ -290,18 +291,18 @@ final class FencedTransaction {
 		}
 	}
 
-	private void take(List<Fence> fences, boolean checked) {
+	private void take(List<Hold> fences, boolean checked) {
 		Iterator<Long> tokens = this.database.take(fences, checked).iterator();
 		fences.forEach((fence) -> this.rows.add(row(fence)));
-		for (Fence fence : fences) {
+		for (Hold fence : fences) {
 			long greatest = tokens.next();
 			if (greatest > fence.token()) {
-				throw fence.stale(this.database.explain(fence, greatest));
+				throw StaleTokenException.of(fence, this.database.explain(fence, greatest));
 			}
 		}
 	}
 
-	private static List<String> row(Fence fence) {
+	private static List<String> row(Hold fence) {
 		return List.of(fence.kind(), fence.name());
 	}
 
@@ -320,10 +321,10 @@ final class FencedTransaction {
 		this.late.forEach((fence) -> borrowOrTake(List.of(fence), false));
 		this.borrowed.forEach((fence, lender) -> {
 			if (!lender.stillLocks(fence)) {
-				throw fence.stale("the suspended transaction that blocked later holders has failed");
+				throw StaleTokenException.of(fence, "the suspended transaction that blocked later holders has failed");
 			}
 		});
-		this.enclosing.forEach(Fence::ensureHeld);
+		this.enclosing.forEach(StaleTokenException::requireHeld);
 	}
 
 	void end() {
@@ -376,7 +377,7 @@ final class FencedTransaction {
 		/**
 		 * Prepares the taking or the borrowing of a row.
 		 */
-		void announce(Fence fence);
+		void announce(Hold fence);
 
 		/**
 		 * Locks the rows of fences until the transaction ends, and raises their tokens.
@@ -385,7 +386,7 @@ final class FencedTransaction {
 		 * that it may also be {@linkplain #show shown}
 		 * @return the tokens of the rows, in the same order
 		 */
-		List<Long> take(List<Fence> fences, boolean checked);
+		List<Long> take(List<Hold> fences, boolean checked);
 
 		/**
 		 * Returns whether one statement takes several rows.
@@ -396,7 +397,7 @@ final class FencedTransaction {
 		 * Lets the next holders end the transaction, which cannot commit without the
 		 * fences.
 		 */
-		void show(List<Fence> fences);
+		void show(List<Hold> fences);
 
 		/**
 		 * Returns whether the transaction checks at its commit a fence that joins now.
@@ -406,14 +407,14 @@ final class FencedTransaction {
 		/**
 		 * Returns whether it is enough to lock the row of a fence at the commit.
 		 */
-		boolean canWaitForCommit(Fence fence);
+		boolean canWaitForCommit(Hold fence);
 
 		/**
 		 * Tells why a fence is rejected.
 		 * @param token the greater token of its row
 		 * @return the reason
 		 */
-		String explain(Fence fence, long token);
+		String explain(Hold fence, long token);
 
 		void flush();
 

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import org.apache.commons.logging.Log;
@@ -90,7 +91,7 @@ public final class ForeignTokens {
 		});
 	}
 
-	void accepted(FenceTable table, Fence fence) {
+	void accepted(FenceTable table, Hold fence) {
 		if (!this.rows.isEmpty()) {
 			forget(new Row(table, fence.kind(), fence.name()));
 		}
@@ -108,10 +109,10 @@ public final class ForeignTokens {
 	 * @param token the token of its row
 	 * @return the reason and the remedy, or null if it may be that of a successor
 	 */
-	@Nullable String explain(FenceTable table, Fence fence, long token) {
+	@Nullable String explain(FenceTable table, Hold fence, long token) {
 		Row row = new Row(table, fence.kind(), fence.name());
 		Sighting known = this.rows.get(row);
-		if (!fence.held().getAsBoolean() || !((known != null && known.token() == token) || isAboveAllIssued(token))) {
+		if (!fence.isHeld() || !((known != null && known.token() == token) || isAboveAllIssued(token))) {
 			return null;
 		}
 		boolean first = this.rows.isEmpty();
@@ -147,7 +148,7 @@ public final class ForeignTokens {
 
 	}
 
-	private record Sighting(FenceTable table, Fence fence, long token) {
+	private record Sighting(FenceTable table, Hold fence, long token) {
 
 	}
 

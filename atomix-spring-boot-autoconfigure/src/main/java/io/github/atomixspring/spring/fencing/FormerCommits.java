@@ -89,29 +89,25 @@ final class FormerCommits {
 	 * Returns the wait that the calling thread needs, if any.
 	 */
 	Optional<Runnable> waitFor(List<Hold> holds) {
-		List<Hold> open = holds.stream().filter((hold) -> isOpen(hold) && !isTaken(fenceOf(hold))).toList();
+		List<Hold> open = holds.stream().filter((hold) -> isOpen(hold) && !isTaken(hold)).toList();
 		return (open.isEmpty()) ? Optional.empty() : Optional.of(() -> await(open));
 	}
 
 	private boolean isOpen(Hold hold) {
 		synchronized (this.awaited) {
-			return this.awaited.getOrDefault(keyOf(hold), 0L) <= Objects.requireNonNull(hold.guard()).lostToken();
+			return this.awaited.getOrDefault(keyOf(hold), 0L) <= Objects.requireNonNull(hold.origin()).lostToken();
 		}
 	}
 
-	private boolean isTaken(Fence fence) {
+	private boolean isTaken(Hold fence) {
 		return FencedTransaction.fencedBy(fence)
 			.stream()
-			.anyMatch((rows) -> rows.source() == this.table.dataSource() || fence.isElection());
-	}
-
-	private static Fence fenceOf(Hold hold) {
-		return new Fence(hold.kind(), hold.name(), hold.token(), hold.held());
+			.anyMatch((rows) -> rows.source() == this.table.dataSource() || fence.is(Hold.ELECTION));
 	}
 
 	private void remember(Hold hold) {
 		synchronized (this.awaited) {
-			this.awaited.merge(keyOf(hold), Objects.requireNonNull(hold.guard()).token(), Math::max);
+			this.awaited.merge(keyOf(hold), Objects.requireNonNull(hold.origin()).token(), Math::max);
 			if (this.awaited.size() > MAX_REMEMBERED) {
 				this.awaited.pollFirstEntry();
 			}
@@ -125,7 +121,7 @@ final class FormerCommits {
 	private void await(List<Hold> holds) {
 		boolean reachable = true;
 		for (Hold hold : holds) {
-			reachable = reachable && await(fenceOf(hold));
+			reachable = reachable && await(hold);
 			remember(hold);
 		}
 	}
@@ -134,7 +130,7 @@ final class FormerCommits {
 	 * Waits for one row.
 	 * @return false if the table cannot be reached
 	 */
-	private boolean await(Fence fence) {
+	private boolean await(Hold fence) {
 		try {
 			// A second pool of the same database would wait for the row of its own
 			// thread.
@@ -161,12 +157,12 @@ final class FormerCommits {
 		}
 	}
 
-	private boolean take(Fence fence, SqlFunction<Connection, Boolean> statements) {
+	private boolean take(Hold fence, SqlFunction<Connection, Boolean> statements) {
 		DataSource pool = PoolCopies.poolBehind(this.table.dataSource());
-		if (!fence.isElection() && needsCallingThread() && !isExhausted(pool)) {
+		if (!fence.is(Hold.ELECTION) && needsCallingThread() && !isExhausted(pool)) {
 			return this.table.database().call(describe(fence), statements);
 		}
-		Attempt attempt = (fence.isElection()) ? this.table.terms().attempt(fence) : begin(fence, statements);
+		Attempt attempt = (fence.is(Hold.ELECTION)) ? this.table.terms().attempt(fence) : begin(fence, statements);
 		long patientSince = Schedulers.fallback().nanoTime();
 		while (!attempt.connectsWithin(POOL_CHECK_INTERVAL)) {
 			long now = Schedulers.fallback().nanoTime();
@@ -192,11 +188,11 @@ final class FormerCommits {
 	private boolean needsCallingThread() {
 		DataSource source = this.table.dataSource();
 		DataSource target = DataSourceProxies.targetOf(source);
-		return !TransactionSynchronizationManager.hasResource(source) && (WorkScope.current(Fence.TASK) != null
+		return !TransactionSynchronizationManager.hasResource(source) && (WorkScope.current(Hold.TASK) != null
 				|| target instanceof DelegatingDataSource || target instanceof AbstractDataSource);
 	}
 
-	private Attempt begin(Fence fence, SqlFunction<Connection, Boolean> statements) {
+	private Attempt begin(Hold fence, SqlFunction<Connection, Boolean> statements) {
 		CompletableFuture<Void> connected = new CompletableFuture<>();
 		CompletableFuture<Void> ended = OtherThread
 			.run(() -> this.table.database().call(describe(fence), (connection) -> {
@@ -207,7 +203,7 @@ final class FormerCommits {
 		return new Attempt(connected, ended);
 	}
 
-	private boolean takeOutside(DataSource pool, Fence fence, SqlFunction<Connection, Boolean> statements) {
+	private boolean takeOutside(DataSource pool, Hold fence, SqlFunction<Connection, Boolean> statements) {
 		try (HikariPools.Copy copy = HikariPools.copyForFencing(pool, null);
 				Connection connection = copy.dataSource().getConnection()) {
 			return statements.apply(connection);
@@ -224,7 +220,7 @@ final class FormerCommits {
 		return pool != null && HikariPools.isExhausted(pool);
 	}
 
-	private String describe(Fence fence) {
+	private String describe(Hold fence) {
 		return "Waiting in " + this.table.name() + " for a former holder of the " + fence;
 	}
 

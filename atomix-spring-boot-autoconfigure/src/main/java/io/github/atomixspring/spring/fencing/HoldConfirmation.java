@@ -25,7 +25,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold.Origin;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.apache.commons.logging.Log;
@@ -65,24 +65,24 @@ final class HoldConfirmation {
 	 * @param deleted reads the greatest deleted token
 	 * @throws StaleTokenException if there may have been a later holder
 	 */
-	void check(Fence fence, long clock, LongSupplier deleted) {
-		boolean lock = Fence.LOCK.equals(fence.kind());
-		if (!(lock || Fence.TASK.equals(fence.kind()))
+	void check(Hold fence, long clock, LongSupplier deleted) {
+		boolean lock = fence.is(Hold.LOCK);
+		if (!(lock || fence.is(Hold.TASK))
 				|| (!fence.isFromApplication() && this.last.covers(clock, fence.token()))) {
 			return;
 		}
 		Atomix node = this.atomix.get();
-		if (node == null || !fence.held().getAsBoolean()) {
+		if (node == null || !fence.isHeld()) {
 			return;
 		}
-		WriteGuard guard = guardOf(fence);
-		if (guard == null) {
+		Hold.Origin origin = originOf(fence);
+		if (origin == null) {
 			if (lock && isAmongDeleted(fence.token(), deleted)) {
 				requireHolder(node, fence.name(), fence);
 			}
 		}
-		else if (guard.node() == CallerContext.of(node.session()).fencing()) {
-			confirm(node, guard, fence, clock, deleted);
+		else if (origin.node() == CallerContext.of(node.session()).fencing()) {
+			confirm(node, origin, fence, clock, deleted);
 		}
 	}
 
@@ -96,15 +96,15 @@ final class HoldConfirmation {
 		return distance > 0 && distance < CLUSTER_TOKEN_RANGE;
 	}
 
-	private void confirm(Atomix node, WriteGuard guard, Fence fence, long clock, LongSupplier deleted) {
+	private void confirm(Atomix node, Hold.Origin origin, Hold fence, long clock, LongSupplier deleted) {
 		try {
-			if (guard.type() == PrimitiveType.LOCK) {
-				requireHolder(node, guard.name(), fence);
+			if (origin.type() == PrimitiveType.LOCK) {
+				requireHolder(node, origin.name(), fence);
 			}
 			else {
 				// With any command, the node learns whether its session has ended.
 				FreshToken.draw(node, AsyncDistributedLock::tryLock);
-				fence.ensureHeld();
+				StaleTokenException.requireHeld(fence);
 			}
 			this.last = new Confirmed(clock, fence.token());
 		}
@@ -119,16 +119,16 @@ final class HoldConfirmation {
 		}
 	}
 
-	private static void requireHolder(Atomix node, String lock, Fence fence) {
+	private static void requireHolder(Atomix node, String lock, Hold fence) {
 		if (node.lock(lock).holder().filter((holder) -> holder.fencingToken() == fence.token()).isEmpty()) {
-			throw fence.stale("the cluster says that it is no longer held");
+			throw StaleTokenException.of(fence, "the cluster says that it is no longer held");
 		}
 	}
 
-	private static @Nullable WriteGuard guardOf(Fence fence) {
-		return Stream.concat(CallerHolds.bound().stream(), CallerHolds.manual().stream())
+	private static Hold.@Nullable Origin originOf(Hold fence) {
+		return Stream.concat(CallerHolds.bound().stream(), CallerHolds.acquired().stream())
 			.filter((hold) -> hold.token() == fence.token() && hold.name().equals(fence.name()))
-			.map(Hold::guard)
+			.map(Hold::origin)
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -55,7 +56,7 @@ final class LeaderTerms {
 	 * Tries to store the term, unless that has been done. If it fails, the transaction
 	 * stores the term itself, or meets the same failure.
 	 */
-	void store(Fence fence) {
+	void store(Hold fence) {
 		Term term = begin(fence);
 		if (term.await(term.connected, CONNECTION_WAIT)) {
 			term.await(term.ended, ROW_WAIT);
@@ -65,7 +66,7 @@ final class LeaderTerms {
 	/**
 	 * Begins to store the term, unless that has been done.
 	 */
-	FormerCommits.Attempt attempt(Fence fence) {
+	FormerCommits.Attempt attempt(Hold fence) {
 		Term term = begin(fence);
 		return new FormerCommits.Attempt(term.connected, term.ended.thenRun(() -> {
 			if (term.failure != null) {
@@ -74,7 +75,7 @@ final class LeaderTerms {
 		}));
 	}
 
-	private Term begin(Fence fence) {
+	private Term begin(Hold fence) {
 		Term created = new Term(fence.token());
 		Term term = register(fence, created);
 		if (term == created) {
@@ -94,22 +95,22 @@ final class LeaderTerms {
 	/**
 	 * Leaves a term to the transaction that is about to take its row.
 	 */
-	void skip(Fence fence) {
+	void skip(Hold fence) {
 		Term term = new Term(fence.token());
 		term.end();
 		register(fence, term);
 	}
 
-	private Term register(Fence fence, Term term) {
+	private Term register(Hold fence, Term term) {
 		return this.terms.merge(fence.name(), term, (known, next) -> (known.token >= next.token) ? known : next);
 	}
 
-	boolean isNew(Fence fence) {
+	boolean isNew(Hold fence) {
 		Term term = this.terms.get(fence.name());
 		return term == null || term.token < fence.token();
 	}
 
-	boolean isStoredAt(String place, Fence fence) {
+	boolean isStoredAt(String place, Hold fence) {
 		Term term = this.terms.get(fence.name());
 		return term != null && term.token >= fence.token() && place.equals(term.place);
 	}

@@ -18,6 +18,8 @@ package io.github.atomixspring.spring.fencing;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.hold.Hold;
+
 /**
  * The transactions that the calling thread has begun before it got a hold.
  *
@@ -33,7 +35,7 @@ public final class OpenTransactions {
 	 * Fences them from now on.
 	 * @throws StaleTokenException if there may be a later holder
 	 */
-	public static void join(List<Fence> fences) {
+	public static void join(List<Hold> fences) {
 		fences.forEach(CheckedTransactions::join);
 		FencedTransaction.join(fences);
 	}

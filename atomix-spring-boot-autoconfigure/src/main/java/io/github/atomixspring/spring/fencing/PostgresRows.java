@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.spring.jdbc.DriverProperty;
@@ -194,7 +195,7 @@ final class PostgresRows {
 
 		private final TransactionMarks marks;
 
-		private final Fence fence;
+		private final Hold fence;
 
 		private final String writtenAt;
 
@@ -256,7 +257,7 @@ final class PostgresRows {
 			Answer answer = canSendTogether(this.connection) ? together(timeout, gated, prelude, first) : null;
 			if (answer == null) {
 				// A firewall may also refuse a setting in a condition.
-				boolean shared = this.fence.isElection()
+				boolean shared = this.fence.is(Hold.ELECTION)
 						|| this.connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE;
 				Optional<String> changed = this.runner.run(prelude, timeout, first,
 						(query) -> Optional.ofNullable(searchPathIn(query.executeQuery())));
@@ -277,10 +278,10 @@ final class PostgresRows {
 			List<Object> values = new ArrayList<>(first);
 			String key = this.tokens.keySet().iterator().next();
 			// A former holder shares the row, so that it is rejected without a wait.
-			if (!(gated && sentTokens.areNew(this.tokens) && this.tokens.size() == 1 && !this.fence.isElection()
-					&& !this.fence.isFromApplication() && this.fence.held().getAsBoolean()
+			if (!(gated && sentTokens.areNew(this.tokens) && this.tokens.size() == 1 && !this.fence.is(Hold.ELECTION)
+					&& !this.fence.isFromApplication() && this.fence.isHeld()
 					&& this.marks.gateOf(key) != 0)) {
-				values.addAll(values(this.fence.isElection()));
+				values.addAll(values(this.fence.is(Hold.ELECTION)));
 				return sendTogether(this.runner, timeout, prelude + "; " + sql(UNLESS_SERIALIZABLE, gated), values);
 			}
 			values.addAll(List.of(key, this.fence.token(), this.marks.gateOf(key)));

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -164,7 +165,7 @@ final class RowWaits {
 		}
 
 		static Patience of(String row, boolean ofLock, int timeout) {
-			WorkScope task = WorkScope.current(Fence.TASK);
+			WorkScope task = WorkScope.current(Hold.TASK);
 			if (task == null || !task.canBePostponed()) {
 				return full(row, timeout);
 			}
@@ -177,7 +178,7 @@ final class RowWaits {
 		 * Returns the patience for a row that only an earlier delivery can have locked.
 		 */
 		static Patience forOwnRow(String row, int timeout) {
-			WorkScope task = WorkScope.current(Fence.TASK);
+			WorkScope task = WorkScope.current(Hold.TASK);
 			return (task != null && task.probesRows()) ? of(row, false, timeout)
 					: new Patience(row, timeout, timeout, task);
 		}

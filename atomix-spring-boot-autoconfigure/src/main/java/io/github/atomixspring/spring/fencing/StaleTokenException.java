@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
@@ -31,6 +32,27 @@ public class StaleTokenException extends AtomixException {
 	 */
 	public StaleTokenException(String message) {
 		super(message);
+	}
+
+	static void requireHeld(Hold fence) {
+		if (!fence.isHeld()) {
+			throw of(fence, "this instance no longer holds it");
+		}
+	}
+
+	static void requireHeldForStatement(Hold fence) {
+		if (!fence.isHeld()) {
+			throw withAdvice(fence, "The statement under the " + fence + " was not run: this instance no longer holds it");
+		}
+	}
+
+	static StaleTokenException of(Hold fence, String reason) {
+		return withAdvice(fence, "The transaction under the " + fence + " is rolled back: " + reason);
+	}
+
+	private static StaleTokenException withAdvice(Hold fence, String problem) {
+		String advice = fence.unlockAdvice();
+		return new StaleTokenException((advice != null) ? problem + ". " + advice : problem);
 	}
 
 }

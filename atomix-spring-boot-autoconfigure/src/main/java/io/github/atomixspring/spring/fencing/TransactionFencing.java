@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
@@ -61,7 +62,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 	public void beforeBegin(TransactionExecution execution) {
 		// Before the transaction takes what may be the last connection of the pool.
 		if (!execution.isReadOnly()) {
-			Fence.current().stream().filter(Fence::isElection).forEach(this.table.terms()::store);
+			CallerHolds.bound().stream().filter((fence) -> fence.is(Hold.ELECTION)).forEach(this.table.terms()::store);
 		}
 	}
 
@@ -87,7 +88,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 	}
 
 	private void beginEarly(DefaultTransactionStatus status) {
-		List<Fence> fences = Fence.currentWith(this.transactions.manualLocks());
+		List<Hold> fences = CallerHolds.boundWith(this.transactions.manualLocks());
 		try {
 			if (!fences.isEmpty() && snapshot() != null) {
 				open(status, fences).begin();
@@ -104,7 +105,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			return;
 		}
 		List<Hold> manualLocks = this.transactions.manualLocks();
-		List<Fence> fences = Fence.currentWith(manualLocks);
+		List<Hold> fences = CallerHolds.boundWith(manualLocks);
 		FencedTransaction early = FencedTransaction.find(status);
 		FencedTransaction transaction = (early != null) ? early : open(status, fences);
 		// A manager of plain JDBC may share the connection of an outer JPA transaction.
@@ -118,7 +119,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			CheckedTransactions.begunEarly(status,
 					new EarlyBegin(fences.getLast(), holder.getConnection(), this.mayUseJpa, begun));
 		}
-		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
+		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(manualLocks);
 		if (snapshot == null || !empty || !transaction.hasRows()) {
 			refresh.getAsBoolean();
 		}
@@ -130,7 +131,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 	}
 
-	private FencedTransaction open(DefaultTransactionStatus status, List<Fence> fences) {
+	private FencedTransaction open(DefaultTransactionStatus status, List<Hold> fences) {
 		FencedTransaction transaction = FencedTransaction.open(fences,
 				new JdbcRows(this.table, this.routing, this.foreignTokens, status, resource(), this.table.newMarks()));
 		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
@@ -192,7 +193,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
-		public List<Long> take(List<Fence> fences, boolean checked) {
+		public List<Long> take(List<Hold> fences, boolean checked) {
 			List<FenceRows.Row> rows = fences.stream().map(this.table.rows()::rowOf).toList();
 			if (checked) {
 				rows.forEach((row) -> this.marks.show(row.claim()));
@@ -220,14 +221,14 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
-		public void show(List<Fence> fences) {
+		public void show(List<Hold> fences) {
 			fences.forEach((fence) -> this.marks.show(this.table.rows().rowOf(fence).claim()));
 			this.table.rows().show(holder().getConnection(), this.marks, timeout(), fences.get(0));
 		}
 
 		@Override
-		public void announce(Fence fence) {
-			if (fence.isElection()) {
+		public void announce(Hold fence) {
+			if (fence.is(Hold.ELECTION)) {
 				if (this.table.terms().isNew(fence) && hasPostgresSnapshot()) {
 					// It would fail on a row that has changed since its snapshot.
 					this.table.terms().skip(fence);
@@ -254,8 +255,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		// H2 has no shared locks. A successor commits its term before it reads, so a
 		// former leader either has committed by then, or finds that term.
 		@Override
-		public boolean canWaitForCommit(Fence fence) {
-			return fence.isElection() && this.table.dialect() == FenceDialect.H2
+		public boolean canWaitForCommit(Hold fence) {
+			return fence.is(Hold.ELECTION) && this.table.dialect() == FenceDialect.H2
 					&& this.table.rows().read(holder().getConnection(), fence) == fence.token();
 		}
 
@@ -275,7 +276,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
-		public String explain(Fence fence, long token) {
+		public String explain(Hold fence, long token) {
 			String foreign = (this.foreignTokens != null) ? this.foreignTokens.explain(this.table, fence, token) : null;
 			return (foreign != null) ? foreign : "the database has seen the token " + token + " of a later holder";
 		}

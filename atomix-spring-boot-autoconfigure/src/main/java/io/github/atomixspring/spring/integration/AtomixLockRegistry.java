@@ -17,11 +17,11 @@
 package io.github.atomixspring.spring.integration;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
@@ -73,23 +73,16 @@ public class AtomixLockRegistry
 	 */
 	public static final int MAX_PREFIX_LENGTH = 128;
 
-	private static final int MAX_EXPIRED_HOLDS = 10_000;
-
 	private final Atomix atomix;
 
 	private final String prefix;
 
 	private final @Nullable Duration timeToLive;
 
-	/** What the threads of this node hold. */
-	private final Map<RegistryLock.Owner, LockHold> holds = new ConcurrentHashMap<>();
-
-	/** What they have unlocked, but their transactions still keep. */
-	private final Map<RegistryLock.Owner, LockHold> kept = new ConcurrentHashMap<>();
-
 	private final LockedEntities entities = new LockedEntities("The lock registry", true);
 
-	private volatile int cleanupSize = MAX_EXPIRED_HOLDS;
+	/** The locks that had expired by this moment are forgotten. */
+	private final AtomicReference<@Nullable Long> forgotten = new AtomicReference<>();
 
 	private volatile @Nullable TaskScheduler renewalTaskScheduler;
 
@@ -116,7 +109,7 @@ public class AtomixLockRegistry
 				() -> "'prefix' must have at most " + MAX_PREFIX_LENGTH + " characters, not " + prefix.length());
 		this.atomix = atomix;
 		this.prefix = prefix;
-		this.timeToLive = (timeToLive != null) ? LockHold.checked(timeToLive) : null;
+		this.timeToLive = (timeToLive != null) ? RegistryHold.checked(timeToLive) : null;
 	}
 
 	/**
@@ -154,7 +147,7 @@ public class AtomixLockRegistry
 	 */
 	@Override
 	public void renewLock(Object lockKey, Duration ttl) {
-		lock(lockKey).renew(LockHold.checked(ttl));
+		lock(lockKey).renew(RegistryHold.checked(ttl));
 	}
 
 	/**
@@ -170,22 +163,19 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Forgets the locks whose time to live has expired, and that were never unlocked. The
-	 * registry also does that by itself when it knows more than 10,000 locks. A late
+	 * Forgets the locks whose time to live has expired, and that were never unlocked. A thread
+	 * also does that by itself when it has many of them. A late
 	 * {@code unlock()} then throws {@link IllegalMonitorStateException}.
 	 * @param age how many milliseconds ago they must have expired
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
-		this.holds.values().removeIf((hold) -> hold.hasExpired(TimeUnit.MILLISECONDS.toNanos(age)));
+		long moment = Schedulers.of(this.atomix).nanoTime() - TimeUnit.MILLISECONDS.toNanos(Math.min(age, RegistryHold.MAX_TIME_TO_LIVE.toMillis()));
+		this.forgotten.updateAndGet((before) -> (before == null || moment - before > 0) ? moment : before);
 	}
 
-	void add(RegistryLock.Owner owner, LockHold hold) {
-		if (this.holds.size() > this.cleanupSize) {
-			expireUnusedOlderThan(0);
-			this.cleanupSize = this.holds.size() + MAX_EXPIRED_HOLDS;
-		}
-		this.holds.merge(owner, hold, (lost, next) -> next.replace(lost));
+	boolean hasForgotten(RegistryHold hold) {
+		return this.forgotten.get() instanceof Long moment && hold.hasExpiredBy(moment);
 	}
 
 	LockedEntities entities() {
@@ -202,14 +192,6 @@ public class AtomixLockRegistry
 
 	@Nullable TaskScheduler renewalTaskScheduler() {
 		return this.renewalTaskScheduler;
-	}
-
-	Map<RegistryLock.Owner, LockHold> holds() {
-		return this.holds;
-	}
-
-	Map<RegistryLock.Owner, LockHold> kept() {
-		return this.kept;
 	}
 
 	@Override

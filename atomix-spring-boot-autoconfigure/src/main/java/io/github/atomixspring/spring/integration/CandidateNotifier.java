@@ -19,9 +19,10 @@ package io.github.atomixspring.spring.integration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
-import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +100,8 @@ final class CandidateNotifier {
 		private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
 
 		// Spring Integration's candidates have no token, and so no fence.
-		private final WorkScope scope = new WorkScope(new Grant("role", CandidateNotifier.this.context.role(), 0,
-				CandidateNotifier.this.context::isLeader, false, true));
+		private final WorkScope scope = new WorkScope(Hold.on(null, "role", CandidateNotifier.this.context.role(), 0,
+				CandidateNotifier.this.context::isLeader), Protection.CURRENT_ROWS);
 
 		private boolean ended;
 

@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Otherwise;
@@ -122,10 +121,10 @@ class ClusterConcurrencyLimitBeanPostProcessor
 			}
 			CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
 			AsyncDistributedSemaphore permits = this.atomix.get().semaphore(semaphore, limit).async();
-			try (Registration strict = StrictWaits.set(annotation.failOpen() || method.otherwise() != Otherwise.SKIP)) {
+			return StrictWaits.call(annotation.failOpen() || method.otherwise() != Otherwise.SKIP, () -> {
 				ask(permits, name, maxWait, rejection, bypass, answer);
-			}
-			return answer;
+				return answer;
+			});
 		});
 	}
 

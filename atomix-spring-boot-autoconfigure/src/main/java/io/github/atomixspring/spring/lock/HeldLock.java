@@ -16,25 +16,19 @@
 
 package io.github.atomixspring.spring.lock;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.hold.WriteGuard;
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.internal.spring.work.Grant;
-import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -53,26 +47,14 @@ import org.springframework.util.Assert;
  */
 public final class HeldLock {
 
-	private static final ThreadLocal<@Nullable HeldLock> current = new ThreadLocal<>();
+	private final List<Hold> holds;
 
-	private final String name;
+	/** The one with the greatest token. */
+	private final Hold latest;
 
-	private final long fencingToken;
-
-	private final BooleanSupplier hold;
-
-	private final @Nullable WriteGuard guard;
-
-	/** The single locks if there are several, and otherwise empty. */
-	private final List<HeldLock> parts;
-
-	private HeldLock(String name, long fencingToken, BooleanSupplier hold, @Nullable WriteGuard guard,
-			List<HeldLock> parts) {
-		this.name = name;
-		this.fencingToken = fencingToken;
-		this.hold = hold;
-		this.guard = guard;
-		this.parts = parts;
+	HeldLock(List<Hold> holds) {
+		this.holds = holds;
+		this.latest = Collections.max(holds, Comparator.comparingLong(Hold::token));
 	}
 
 	/**
@@ -82,7 +64,16 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(DistributedLock lock) {
-		return new HeldLock(lock.name(), lock.fencingToken(), Locks.hold(lock), WriteGuard.of(lock), List.of());
+		return new HeldLock(List.of(holdOf(lock)));
+	}
+
+	static Hold holdOf(DistributedLock lock) {
+		return holdOf(lock, lock.name(), lock.fencingToken(), lock::isHeldByCurrentThread);
+	}
+
+	private static Hold holdOf(Object grant, String name, long token, BooleanSupplier held) {
+		Hold hold = Hold.of(grant);
+		return (hold != null && hold.name().equals(name)) ? hold : Hold.on(hold, Hold.LOCK, name, token, held);
 	}
 
 	/**
@@ -92,7 +83,7 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(String name, LockHandle handle) {
-		HeldLock held = new HeldLock(name, handle.fencingToken(), handle::isHeld, WriteGuard.of(handle), List.of());
+		HeldLock held = new HeldLock(List.of(holdOf(handle, name, handle.fencingToken(), handle::isHeld)));
 		held.ensureHeld();
 		return held;
 	}
@@ -105,13 +96,7 @@ public final class HeldLock {
 	 */
 	public static HeldLock allOf(List<HeldLock> locks) {
 		Assert.notEmpty(locks, "'locks' must not be empty");
-		if (locks.size() == 1) {
-			return locks.get(0);
-		}
-		List<HeldLock> parts = locks.stream().flatMap((lock) -> lock.locks().stream()).toList();
-		HeldLock latest = Collections.max(parts, Comparator.comparingLong(HeldLock::fencingToken));
-		return new HeldLock(latest.name, latest.fencingToken, () -> parts.stream().allMatch(HeldLock::isHeld), null,
-				parts);
+		return (locks.size() == 1) ? locks.getFirst() : new HeldLock(locks.stream().flatMap((lock) -> lock.holds.stream()).toList());
 	}
 
 	/**
@@ -120,14 +105,14 @@ public final class HeldLock {
 	 * @return the lock, or empty outside a call that runs under a lock
 	 */
 	public static Optional<HeldLock> current() {
-		return Optional.ofNullable(current.get());
+		return Optional.ofNullable(CallerHolds.view(HeldLock.class));
 	}
 
 	/**
 	 * Returns the name of the lock.
 	 */
 	public String name() {
-		return this.name;
+		return this.latest.name();
 	}
 
 	/**
@@ -136,7 +121,7 @@ public final class HeldLock {
 	 * @return the locks, in the order of their acquisition
 	 */
 	public List<HeldLock> locks() {
-		return (this.parts.isEmpty()) ? List.of(this) : this.parts;
+		return (this.holds.size() == 1) ? List.of(this) : this.holds.stream().map((hold) -> new HeldLock(List.of(hold))).toList();
 	}
 
 	/**
@@ -146,7 +131,7 @@ public final class HeldLock {
 	 * @return the token
 	 */
 	public long fencingToken() {
-		return this.fencingToken;
+		return this.latest.token();
 	}
 
 	/**
@@ -155,7 +140,7 @@ public final class HeldLock {
 	 * @return whether it is held
 	 */
 	public boolean isHeld() {
-		return this.hold.getAsBoolean();
+		return this.holds.stream().allMatch(Hold::isHeld);
 	}
 
 	/**
@@ -163,9 +148,9 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost or released
 	 */
 	public void ensureHeld() {
-		for (HeldLock lock : locks()) {
+		for (Hold lock : this.holds) {
 			if (!lock.isHeld()) {
-				throw new LockLostException("Lock '" + lock.name + "', fencing token " + lock.fencingToken
+				throw new LockLostException("Lock '" + lock.name() + "', fencing token " + lock.token()
 						+ ": is no longer held; stop the work that depends on it");
 			}
 		}
@@ -179,28 +164,16 @@ public final class HeldLock {
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
-		Registration bound = ThreadLocals.bind(current, this);
-		List<Registration> fences = new ArrayList<>();
-		for (HeldLock lock : locks()) {
-			fences.add(new WorkScope(
-					new Grant(Fence.LOCK, lock.name, lock.fencingToken, lock.hold, true, false, lock.guard))
-				.bind());
-		}
-		return () -> {
-			fences.forEach(Registration::close);
-			bound.close();
-		};
+		return CallerHolds.bind(this.holds, this);
 	}
 
 	List<Hold> holds() {
-		return locks().stream()
-			.map((lock) -> Hold.bound(Hold.LOCK, lock.name, lock.fencingToken, lock.hold, lock.guard))
-			.toList();
+		return this.holds;
 	}
 
 	@Override
 	public String toString() {
-		return "HeldLock[name=" + this.name + ", fencingToken=" + this.fencingToken + "]";
+		return "HeldLock[name=" + name() + ", fencingToken=" + fencingToken() + "]";
 	}
 
 }

@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.spring.guard.FutureResults;
 import io.github.atomixspring.internal.spring.guard.Guard;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.ResultKind;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a call run under locks that belong to handles, for work that can end on another
- * thread. A method that returns a plain value uses {@link ThreadLocks} instead.
+ * thread. A method that returns a plain value uses {@link LockedCall} instead.
  *
  * @param names the locks of this call, in the order in which all callers take them
  * @param transaction keeps the locks, or null if the call takes part in none
@@ -70,7 +70,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 
 	// Other methods wait on the thread of their caller.
 	private static CompletableFuture<Decision> afterFormerHolders(Decision decision) {
-		List<Hold> holds = (decision instanceof LockPermit permit) ? permit.argument.holds() : List.of();
+		List<Hold> holds = (decision instanceof LockPermit permit) ? permit.holds() : List.of();
 		return FormerHolders.awaitAsync(holds, DaemonThreads.PER_TASK).thenApply((ended) -> decision);
 	}
 
@@ -255,14 +255,19 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 		}
 
 		@Override
+		public List<Hold> holds() {
+			return this.argument.holds();
+		}
+
+		@Override
 		public RuntimeException stale(String message) {
 			return new StaleTokenException(message);
 		}
 
 		@Override
 		public @Nullable Object proceed(MethodInvocation invocation) throws Throwable {
-			return this.method.proceed(invocation, this.argument, this.argument.holds(),
-					(HeldLock.current().isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL);
+			return this.method.proceed(invocation, this.argument,
+					(HeldLock.current().isEmpty()) ? Entry.FIRST : Entry.ADDITIONAL);
 		}
 
 		@Override

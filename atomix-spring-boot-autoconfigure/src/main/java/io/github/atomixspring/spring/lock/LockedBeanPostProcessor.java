@@ -89,12 +89,10 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		if (lease != null && lease.isZero()) {
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
 		}
-		EntityRefresher entities = new EntityRefresher(
-				new LockedEntities(method.describe(), method.annotation().refreshEntities()), this::isSeparate,
-				this::beginsWritingTransaction);
-		entities.entities().prepare(beanFactory());
-		entities.entities().expectLocks();
-		return new LockedMethod(method, name, maxWait, lease, entities, this.atomix, this.queue);
+		LockedEntities entities = new LockedEntities(method.describe(), method.annotation().refreshEntities());
+		entities.prepare(beanFactory());
+		entities.expectLocks();
+		return new LockedMethod(method, name, maxWait, lease, entities, this::isSeparate, this::beginsWritingTransaction, this.atomix, this.queue);
 	}
 
 	@Override

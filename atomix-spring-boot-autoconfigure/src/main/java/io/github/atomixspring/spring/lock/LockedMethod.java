@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.CallLocks;
 import io.github.atomixspring.internal.bridge.CallerContext;
-import io.github.atomixspring.internal.bridge.StrictWaits;
-import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -37,7 +37,8 @@ import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
 import io.github.atomixspring.internal.spring.guard.OuterGrants;
 import io.github.atomixspring.internal.spring.guard.ResultKind;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.lock.LockHandle;
@@ -56,13 +57,15 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param maxWait the longest wait for all of its locks
  * @param lease the longest time that each is held, or null
  * @param entities keeps the JPA entities of the caller current
+ * @param separate tells whether a call suspends the transaction of its caller
+ * @param beginsTransaction tells whether a call begins a transaction that may write
  * @param atomix supplies the node
  * @param queue the calls of all locked methods
  * @since 0.1.0
  * @hidden
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
-		EntityRefresher entities, Supplier<Atomix> atomix, LockQueue queue) {
+		LockedEntities entities, Predicate<MethodInvocation> separate, Predicate<MethodInvocation> beginsTransaction, Supplier<Atomix> atomix, LockQueue queue) {
 
 	/**
 	 * Calls the method under its locks.
@@ -72,7 +75,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		List<String> names = this.name.evaluateAll(invocation.getArguments());
 		LockedMethod method = forCall(invocation, names);
-		boolean joins = Libraries.TRANSACTIONS && !this.entities.separate().test(invocation);
+		boolean joins = Libraries.TRANSACTIONS && !this.separate.test(invocation);
 		if (this.guarded.resultKind() == ResultKind.REACTIVE) {
 			return (joins) ? ReactiveLockedTransaction.invoke(invocation, method, names)
 					: new LockGuard(method, names).invoke(invocation);
@@ -80,7 +83,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 		LockedTransaction transaction = (joins) ? LockedTransaction.current() : null;
 		if (this.guarded.resultKind() == ResultKind.VALUE
 				&& (transaction == null || !transaction.hasHandle(this, names))) {
-			return new ThreadLocks(method, transaction).invoke(invocation, names);
+			return new LockedCall(method, transaction).invoke(invocation, names);
 		}
 		return ((transaction != null) ? new LockGuard(method, names, transaction::find) : new LockGuard(method, names))
 			.invoke(invocation);
@@ -114,7 +117,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	private LockedMethod withWait(Duration wait) {
-		return new LockedMethod(this.guarded, this.name, wait, this.lease, this.entities, this.atomix, this.queue);
+		return new LockedMethod(this.guarded, this.name, wait, this.lease, this.entities, this.separate, this.beginsTransaction, this.atomix, this.queue);
 	}
 
 	long nanoTime() {
@@ -137,13 +140,15 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	/**
 	 * Calls the method under locks that are held.
-	 * @param grant how they relate to those that the thread held before
+	 * @param entry how they relate to those that the thread held before
 	 * @return what the method returns
 	 * @throws Throwable what the method throws
 	 */
-	@Nullable Object proceed(MethodInvocation invocation, HeldLock held, List<Hold> locks, Grant grant) throws Throwable {
+	@Nullable Object proceed(MethodInvocation invocation, HeldLock held, Entry entry) throws Throwable {
 		this.guarded.fill(invocation, held);
-		try (Registration binding = held.bind(); Registration work = this.entities.begin(invocation, locks, grant)) {
+		LockedWork work = new LockedWork(this.entities, this.separate.test(invocation), true,
+				() -> this.beginsTransaction.test(invocation), invocation.getArguments());
+		try (Registration binding = held.bind(); Registration begun = work.begin(held.holds(), entry)) {
 			return OuterGrants.proceed(invocation, held::ensureHeld);
 		}
 	}
@@ -155,11 +160,9 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	String tryLock(List<DistributedLock> locks, Duration wait, Consumer<DistributedLock> acquired)
 			throws InterruptedException {
-		try (Registration strict = strictUnlessSkipping()) {
-			LockChain chain = new LockChain(locks, wait, this.lease);
-			chain.tryLock(acquired);
-			return chain.taken();
-		}
+		LockChain chain = chain(locks, wait);
+		chain.tryLock(acquired);
+		return chain.taken();
 	}
 
 	/**
@@ -176,23 +179,21 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	List<CompletableFuture<Optional<LockHandle>>> acquireChain(LockChain chain) {
 		this.entities.beforeWait();
-		try (Registration strict = strictUnlessSkipping()) {
-			return chain.tryLockAsync();
-		}
+		return chain.tryLockAsync();
 	}
 
 	LockChain chain(List<DistributedLock> locks) {
-		return new LockChain(locks, this.maxWait, this.lease);
+		return chain(locks, this.maxWait);
 	}
 
 	List<DistributedLock> locks(List<String> names) {
-		return names.stream().map(this.atomix.get()::lock).toList();
+		return names.stream().map((name) -> CallLocks.of(this.atomix.get(), name)).toList();
 	}
 
 	// A strict wait throws if the cluster does not answer, so that the caller can tell a
 	// taken lock (409) from an unavailable cluster (503).
-	private Registration strictUnlessSkipping() {
-		return StrictWaits.set(this.guarded.otherwise() != Otherwise.SKIP);
+	private LockChain chain(List<DistributedLock> locks, Duration wait) {
+		return new LockChain(locks, wait, this.lease, this.guarded.otherwise() != Otherwise.SKIP);
 	}
 
 	boolean declaresInterruption() {

@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
 import io.github.atomixspring.internal.spring.work.TransactionLocks;
@@ -90,7 +89,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	 */
 	void keep(List<Hold> acquired) {
 		for (Hold lock : acquired) {
-			if (lock.isManual()) {
+			if (lock.belongsToThread()) {
 				this.locks.putIfAbsent(Key.of(lock), lock);
 				this.kept.add(lock);
 			}
@@ -137,7 +136,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	private static void ensureHeld(Hold lock) {
-		if (!lock.held().getAsBoolean()) {
+		if (!lock.isHeld()) {
 			throw lost(lock.name(), lock.token());
 		}
 	}
@@ -157,8 +156,8 @@ final class LockedTransaction implements TransactionSynchronization {
 	private record Key(@Nullable NodeFencing node, String name) {
 
 		static Key of(Hold lock) {
-			WriteGuard guard = lock.guard();
-			return new Key((guard != null) ? guard.node() : null, lock.name());
+			Hold.Origin origin = lock.origin();
+			return new Key((origin != null) ? origin.node() : null, lock.name());
 		}
 	}
 

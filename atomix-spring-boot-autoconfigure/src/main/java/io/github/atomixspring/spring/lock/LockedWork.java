@@ -23,9 +23,8 @@ import io.github.atomixspring.internal.hold.FormerHolders;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.OpenTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -45,27 +44,25 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, Boo
 
 	/**
 	 * Prepares the calling thread, which has just acquired locks.
-	 * @param grant how they relate to those that the thread held before
+	 * @param entry how they relate to those that the thread held before
 	 * @return what the same thread closes when the work has ended
 	 */
-	Registration begin(List<Hold> locks, Grant grant) {
+	Registration begin(List<Hold> locks, Entry entry) {
 		boolean joins = Libraries.TRANSACTIONS && !this.separate;
 		LockedTransaction transaction = (joins) ? LockedTransaction.current() : null;
 		if (transaction != null) {
 			transaction.ensureNotLost(locks);
 		}
-		this.entities.checkSnapshot(grant, () -> this.separate);
+		this.entities.checkSnapshot(entry, () -> this.separate);
 		// These two steps come before the refresh, because they wait for a former holder
 		// that is still committing.
 		if (joins && this.fenced) {
-			OpenTransactions.join(locks.stream()
-				.map((lock) -> new Fence(lock.kind(), lock.name(), lock.token(), lock.held()))
-				.toList());
+			OpenTransactions.join(locks);
 		}
-		if (this.fenced && grant != Grant.REENTERED) {
+		if (this.fenced && entry != Entry.REENTERED) {
 			FormerHolders.await(locks, this.beginsTransaction);
 		}
-		Registration work = this.entities.refresh(grant, this.arguments, this.separate);
+		Registration work = this.entities.refresh(entry, this.arguments, this.separate);
 		// Only now, since the next call would reenter a kept lock, and skip these steps.
 		if (transaction != null) {
 			transaction.keep(locks);

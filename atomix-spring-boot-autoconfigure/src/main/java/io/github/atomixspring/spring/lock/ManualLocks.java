@@ -21,11 +21,8 @@ import java.util.List;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.LockHooks;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
-import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 
 /**
  * Gives the locks that are taken by hand the behavior of {@code @Locked}.
@@ -37,34 +34,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record ManualLocks(NodeFencing node, LockedEntities entities) implements LockHooks {
 
-	private static final ThreadLocal<@Nullable Boolean> bypassed = new ThreadLocal<>();
-
-	/**
-	 * Lets the calling thread acquire locks for a method, which has options of its own,
-	 * and prepares its work once for all of its locks.
-	 */
-	static Registration bypass() {
-		return ThreadLocals.bind(bypassed, true);
-	}
-
 	@Override
 	public void beforeWait() {
-		if (bypassed.get() == null) {
-			this.entities.beforeWait();
-		}
+		this.entities.beforeWait();
 	}
 
 	@Override
 	public void acquired(Hold hold, boolean reentry, Runnable unlock) {
-		if (bypassed.get() != null) {
-			return;
-		}
 		try {
 			if (!hold.refreshesEntities()) {
 				hold.refreshEntitiesWith(this.entities.newRefreshAfterFencing());
 			}
 			new LockedWork(this.entities, false, this.node.fencesTransactions(), () -> false, new Object[0])
-				.begin(List.of(hold), (reentry) ? Grant.REENTERED : Grant.FIRST)
+				.begin(List.of(hold), (reentry) ? Entry.REENTERED : Entry.FIRST)
 				.close();
 		}
 		catch (RuntimeException | Error ex) {

@@ -24,7 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.CallLocks;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -61,7 +62,7 @@ final class TransactionScopedLock {
 	TransactionScopedLock(LockedMethod method, String name) {
 		this.scheduler = Schedulers.of(method.atomix().get());
 		this.name = name;
-		this.lock = method.atomix().get().lock(name);
+		this.lock = CallLocks.of(method.atomix().get(), name);
 	}
 
 	/**
@@ -187,7 +188,7 @@ final class TransactionScopedLock {
 	/**
 	 * The turn of one call.
 	 */
-	private final class Turn implements LockHandle, WriteGuard.Source {
+	private final class Turn implements LockHandle, Hold.Source {
 
 		private final LockHandle handle;
 
@@ -209,8 +210,8 @@ final class TransactionScopedLock {
 		}
 
 		@Override
-		public @Nullable WriteGuard guard() {
-			return WriteGuard.of(this.handle);
+		public @Nullable Hold hold() {
+			return Hold.of(this.handle);
 		}
 
 		@Override

@@ -81,10 +81,10 @@ final class TaskAttempt<T> {
 		this.setup = setup;
 		this.task = task;
 		this.settler = settler;
-		this.fence = new TaskFence(task);
+		this.fence = new TaskFence(setup.queue(), task);
 		ExactlyOnce.Source records = setup.limits().records();
 		CompletionRecord record = (records != null) ? records.record(task.id(), task.fencingToken()) : null;
-		this.scope = new WorkScope(this.fence.grant(setup), this::openScope, record);
+		this.scope = new WorkScope(this.fence, this.fence.protections(setup), this::openScope, record);
 		this.scope.markRepeatable();
 		task.runIn(this.scope, record != null);
 		// A lost instance may still lock the rows of a task that was delivered before.

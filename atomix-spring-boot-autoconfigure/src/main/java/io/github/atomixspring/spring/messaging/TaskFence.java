@@ -17,22 +17,22 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.work.Grant;
-import io.github.atomixspring.spring.fencing.Fence;
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 
 /**
- * Tells whether one attempt still holds its task, and names its fence. The tasks of an
- * ordering key share a row, and any other task has its own, so tasks that may run in
+ * The hold of one attempt, on that of its delivery. The tasks of an ordering key share a
+ * row of the fence table, and any other task has its own, so tasks that may run in
  * parallel never meet.
  */
-final class TaskFence implements ReleasableHold {
+final class TaskFence extends Hold {
 
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -40,27 +40,29 @@ final class TaskFence implements ReleasableHold {
 
 	private volatile boolean refused;
 
-	TaskFence(ListenerTask<?> task) {
+	TaskFence(String queue, ListenerTask<?> task) {
+		super(TASK, queue + "/" + ((task.orderingKey() instanceof String key) ? TaskNames.quote(key) : task.id()),
+				task.fencingToken(), Hold.of(task.delivery()));
 		this.task = task;
 	}
 
-	/**
-	 * Returns the grant of the attempt.
-	 */
-	Grant grant(AttemptSetup setup) {
-		String key = this.task.orderingKey();
-		String name = setup.queue() + "/" + ((key != null) ? TaskNames.quote(key) : this.task.id());
-		TaskLimits limits = setup.limits();
+	Set<Protection> protections(AttemptSetup setup) {
+		Set<Protection> protections = EnumSet.noneOf(Protection.class);
+		if (setup.context().fenced()) {
+			protections.add(Protection.FENCING);
+		}
 		// Other tasks run side by side anyway, and keep the speed of the cache.
-		boolean exclusive = key != null || limits.clusterConcurrency() == 1 || limits.groupConcurrency() == 1
-				|| limits.records() != null;
-		return new Grant(Fence.TASK, name, this.task.fencingToken(), this, setup.context().fenced(), exclusive,
-				guard());
+		TaskLimits limits = setup.limits();
+		if (this.task.orderingKey() != null || limits.clusterConcurrency() == 1 || limits.groupConcurrency() == 1
+				|| limits.records() != null) {
+			protections.add(Protection.CURRENT_ROWS);
+		}
+		return protections;
 	}
 
-	private @Nullable WriteGuard guard() {
-		WriteGuard guard = WriteGuard.of(this.task.delivery());
-		return (guard != null) ? guard.withHeld(() -> noteRefusalUnless(guard.held().getAsBoolean())) : null;
+	@Override
+	public boolean allowsWrites() {
+		return noteRefusalUnless(super.allowsWrites());
 	}
 
 	private boolean noteRefusalUnless(boolean held) {
@@ -84,12 +86,12 @@ final class TaskFence implements ReleasableHold {
 	}
 
 	@Override
-	public long work() {
-		return this.task.id();
+	public OptionalLong work() {
+		return OptionalLong.of(this.task.id());
 	}
 
 	@Override
-	public boolean getAsBoolean() {
+	public boolean isHeld() {
 		return noteRefusalUnless(this.task.isHeld() || this.task.wasSettledWhileHeld()
 				|| (this.task.settlement().isDone() && mayBeAccepted()));
 	}

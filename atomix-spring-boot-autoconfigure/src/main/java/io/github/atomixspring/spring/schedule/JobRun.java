@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Instant;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
 
@@ -88,7 +89,7 @@ public interface JobRun {
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	default Registration bind() {
-		return CurrentRun.bind(this);
+		return CallerHolds.bindView(this);
 	}
 
 	/**
@@ -96,7 +97,7 @@ public interface JobRun {
 	 * @return the run, or empty in other threads
 	 */
 	static Optional<JobRun> current() {
-		return Optional.ofNullable(CurrentRun.get());
+		return Optional.ofNullable(CallerHolds.view(JobRun.class));
 	}
 
 	/**

@@ -18,20 +18,22 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
-import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.internal.support.StackTraceText;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
@@ -44,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * ignores an interrupt, it is <em>left behind</em>: another thread records its end while
  * the method goes on.
  */
-final class LocalRun implements JobRun, WriteGuard.Source {
+final class LocalRun implements JobRun {
 
 	private static final Log logger = LogFactory.getLog(LocalRun.class);
 
@@ -89,8 +91,7 @@ final class LocalRun implements JobRun, WriteGuard.Source {
 		this.scheduler = scheduler;
 		this.finish = finish;
 		this.scope = new WorkScope(
-				new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true, guard()),
-				() -> CurrentRun.bind(this), record);
+				Hold.on(Hold.of(lock), "job", job.name(), execution.fencingToken(), this::isHeld), EnumSet.allOf(Protection.class), () -> CallerHolds.bindView(this), record);
 		if (job.settings().retries().pauseAfter(1) != null) {
 			this.scope.markRepeatable();
 		}
@@ -174,10 +175,9 @@ final class LocalRun implements JobRun, WriteGuard.Source {
 			if (this.finished.complete(null)) {
 				logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
 						+ "JobRun.ensureHeld() between its steps");
-				WriteGuard guard = guard();
-				if (guard != null && this.scope.reason() == null) {
+				if (this.scope.hold().origin() instanceof Hold.Origin origin && this.scope.reason() == null) {
 					// Only a commit keeps the run from being given up.
-					guard.pending().abandon();
+					origin.abandon();
 				}
 				this.finish.accept(this.scope.isCommitted() ? End.SUCCEEDED : interrupted());
 			}
@@ -226,15 +226,6 @@ final class LocalRun implements JobRun, WriteGuard.Source {
 	@Override
 	public boolean isHeld() {
 		return !this.finished.isDone() && this.scope.reason() == null && this.lock.isHeld();
-	}
-
-	/**
-	 * The guard only depends on the lock, so that a run which is interrupted can still
-	 * save its progress.
-	 */
-	@Override
-	public @Nullable WriteGuard guard() {
-		return WriteGuard.of(this.lock);
 	}
 
 	@Override

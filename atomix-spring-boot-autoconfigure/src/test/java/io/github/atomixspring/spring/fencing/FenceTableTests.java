@@ -38,8 +38,9 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
@@ -566,7 +567,7 @@ class FenceTableTests {
 	 * Binds a fence as if the cluster had granted it to this process.
 	 */
 	static Registration grant(Fence fence) {
-		return new WorkScope(new Grant(fence.kind(), fence.name(), fence.token(), fence.held(), true, false)).bind();
+		return new WorkScope(Hold.on(null, fence.kind(), fence.name(), fence.token(), fence.held()), Protection.FENCING).bind();
 	}
 
 }

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.fencing;
 import java.util.HashSet;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class FenceTests {
 	@Test
 	void boundFenceIsHashedWithoutTheApplicationsCode() {
 		try (Registration bound = new Fence(Fence.LOCK, "stock", 1, new Unhashable()).bind()) {
-			assertThat(new HashSet<>(Fence.current()).containsAll(Fence.current())).isTrue();
+			assertThat(new HashSet<>(CallerHolds.bound()).containsAll(CallerHolds.bound())).isTrue();
 		}
 	}
 

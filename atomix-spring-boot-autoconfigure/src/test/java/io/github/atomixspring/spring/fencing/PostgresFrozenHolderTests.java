@@ -21,6 +21,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,9 +33,11 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.spring.ReleasableHold;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
@@ -300,7 +303,7 @@ class PostgresFrozenHolderTests {
 	}
 
 	private static void run(TransactionTemplate template, Fence fence, Runnable work) {
-		try (Registration bound = FenceTableTests.grant(fence)) {
+		try (Registration bound = (fence.held() instanceof Delivery task) ? task.bind(fence) : FenceTableTests.grant(fence)) {
 			template.executeWithoutResult((status) -> work.run());
 		}
 	}
@@ -321,11 +324,22 @@ class PostgresFrozenHolderTests {
 		return new Fence(Fence.TASK, key, token, new Delivery(id, held));
 	}
 
-	private record Delivery(long work, BooleanSupplier held) implements ReleasableHold {
+	private record Delivery(long work, BooleanSupplier held) implements BooleanSupplier {
 
-		@Override
-		public boolean isReleased() {
-			return false;
+		Registration bind(Fence fence) {
+			return new WorkScope(new Hold(fence.kind(), fence.name(), fence.token(), null) {
+
+				@Override
+				public boolean isHeld() {
+					return getAsBoolean();
+				}
+
+				@Override
+				public OptionalLong work() {
+					return OptionalLong.of(Delivery.this.work);
+				}
+
+			}, Protection.FENCING).bind();
 		}
 
 		@Override

@@ -21,8 +21,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 
@@ -69,9 +70,8 @@ final class BareStatements {
 
 	private void credit(String kind, long row, long account) {
 		// A fence of the application would take the statement that can share its row.
-		Grant grant = new Grant(kind, this.instance + "-" + row, this.tokens.incrementAndGet(), () -> true, true,
-				false);
-		try (Registration fence = new WorkScope(grant).bind()) {
+		Hold hold = Hold.on(null, kind, this.instance + "-" + row, this.tokens.incrementAndGet(), () -> true);
+		try (Registration fence = new WorkScope(hold, Protection.FENCING).bind()) {
 			this.accounts.credit(account);
 		}
 	}

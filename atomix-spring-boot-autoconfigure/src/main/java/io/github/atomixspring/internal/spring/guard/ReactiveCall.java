@@ -20,7 +20,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
@@ -108,11 +107,8 @@ final class ReactiveCall {
 	 */
 	Publisher<Object> proceed(Guard.Permit permit, CoroutineCompletion coroutine) {
 		Publisher<Object> result;
-		List<Hold> holds;
 		Object argument = permit.argument();
-		int unrelated = CallerHolds.bound().size();
 		try (Registration bound = permit.bind()) {
-			holds = CallerHolds.bound().stream().skip(unrelated).toList();
 			MethodInvocation call = repeatable();
 			this.method.fill(call, argument);
 			if (isSuspending()) {
@@ -123,6 +119,7 @@ final class ReactiveCall {
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
+		List<Hold> holds = permit.holds();
 		Class<?> key = argument.getClass();
 		UnaryOperator<Context> publish = (context) -> (Libraries.TRANSACTIONS && !holds.isEmpty())
 				? ReactiveHolds.add(context.put(key, argument), holds, permit::stale) : context.put(key, argument);

@@ -74,7 +74,7 @@ record ReactiveHolds(List<Hold> holds, Function<String, RuntimeException> stale)
 	public Mono<Void> beforeCommit(boolean readOnly) {
 		return Mono.fromRunnable(() -> {
 			for (Hold hold : this.holds) {
-				if (!hold.held().getAsBoolean()) {
+				if (!hold.isHeld()) {
 					throw this.stale.apply(
 							"The transaction under the " + hold + " is rolled back: this instance no longer holds it");
 				}

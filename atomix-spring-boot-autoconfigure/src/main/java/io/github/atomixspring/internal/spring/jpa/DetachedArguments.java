@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.Set;
 
-import io.github.atomixspring.internal.runtime.ThreadLocals;
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
@@ -43,8 +43,6 @@ import org.springframework.orm.jpa.EntityManagerFactoryInfo;
  */
 record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedArguments outer, KnownRows rows) {
 
-	private static final ThreadLocal<@Nullable DetachedArguments> current = new ThreadLocal<>();
-
 	/**
 	 * Refuses to save the detached arguments of a call.
 	 * @param beans has the persistence units
@@ -62,9 +60,9 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 				}
 			}
 		}
-		DetachedArguments outer = current.get();
+		DetachedArguments outer = current();
 		KnownRows rows = (outer != null) ? outer.rows : new KnownRows();
-		Registration binding = ThreadLocals.bind(current, new DetachedArguments(user, entities, outer, rows));
+		Registration binding = CallerHolds.bindView(new DetachedArguments(user, entities, outer, rows));
 		return (outer != null) ? binding : () -> {
 			binding.close();
 			rows.clear();
@@ -72,7 +70,7 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 	}
 
 	static @Nullable DetachedArguments current() {
-		return current.get();
+		return CallerHolds.view(DetachedArguments.class);
 	}
 
 	static boolean contains(Object entity) {
@@ -83,7 +81,7 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 	 * Lets the calls of this thread save an entity from now on.
 	 */
 	static void allow(Object entity) {
-		for (DetachedArguments call = current.get(); call != null; call = call.outer) {
+		for (DetachedArguments call = current(); call != null; call = call.outer) {
 			call.entities.remove(entity);
 		}
 	}
@@ -116,7 +114,7 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 	}
 
 	private static @Nullable DetachedArguments findCall(Object entity) {
-		DetachedArguments call = current.get();
+		DetachedArguments call = current();
 		while (call != null && !call.entities.contains(entity)) {
 			call = call.outer;
 		}

@@ -17,14 +17,13 @@
 package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +49,6 @@ public final class LockedEntities {
 	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
 		.allMatch((type) -> ClassUtils.isPresent(type, LockedEntities.class.getClassLoader()));
-
-	private static final ThreadLocal<@Nullable Scope> innermost = new ThreadLocal<>();
-
-	/** Notes whether the refreshes after fencing have found entities. */
-	private static final ThreadLocal<@Nullable AtomicBoolean> found = new ThreadLocal<>();
 
 	private final String user;
 
@@ -123,12 +117,12 @@ public final class LockedEntities {
 	/**
 	 * Refuses a lock that the calling thread has just acquired, if the thread cannot see
 	 * what the previous holder has written. That also affects work without entities.
-	 * @param grant how the lock relates to those that the thread held before
+	 * @param entry how the lock relates to those that the thread held before
 	 * @param separate tells whether the work suspends the transaction of its caller
 	 * @throws IllegalStateException if the caller is to release the lock
 	 */
-	public void checkSnapshot(Grant grant, BooleanSupplier separate) {
-		if (Libraries.JDBC && grant != Grant.REENTERED && OldSnapshots.exist(JPA, separate)) {
+	public void checkSnapshot(Entry entry, BooleanSupplier separate) {
+		if (Libraries.JDBC && entry != Entry.REENTERED && OldSnapshots.exist(JPA, separate)) {
 			throw new IllegalStateException(this.user + " is refused, because the database connection of its thread "
 					+ "may read from a snapshot that is older than the lock, and would miss the work of the previous "
 					+ "holder. "
@@ -145,30 +139,30 @@ public final class LockedEntities {
 	/**
 	 * Refreshes the entities of the calling thread, which has just acquired a lock. The
 	 * work cannot save those of its arguments that are detached and may be stale.
-	 * @param grant how the lock relates to those that the thread held before
+	 * @param entry how the lock relates to those that the thread held before
 	 * @param arguments the arguments of the work
 	 * @param separate whether the work suspends the transaction of its caller
 	 * @return what the same thread closes when the work has ended
 	 */
-	public Registration refresh(Grant grant, @Nullable Object[] arguments, boolean separate) {
+	public Registration refresh(Entry entry, @Nullable Object[] arguments, boolean separate) {
 		if (!this.enabled) {
 			return () -> {
 			};
 		}
-		Scope outer = innermost.get();
-		if (grant != Grant.REENTERED) {
+		Scope outer = CallerHolds.view(Scope.class);
+		if (entry != Entry.REENTERED) {
 			for (BoundEntityManager manager : BoundEntityManager.all()) {
 				if (!separate || !manager.isInTransaction() || EntityArguments.hasEntity(arguments)) {
 					manager.refresh(this.warnings);
 				}
 			}
 		}
-		Scope own = (grant == Grant.REENTERED && outer != null) ? outer
-				: new Scope(this.warnings, grant == Grant.REENTERED, new HashSet<>());
+		Scope own = (entry == Entry.REENTERED && outer != null) ? outer
+				: new Scope(this.warnings, entry == Entry.REENTERED, new HashSet<>());
 		// What was loaded under the same lock outside of a locked method is not on
 		// record.
 		Registration detached = guard((own.inherited()) ? new Object[0] : arguments);
-		Registration scope = ThreadLocals.bind(innermost, own);
+		Registration scope = CallerHolds.bindView(own);
 		return () -> {
 			try (detached) {
 				scope.close();
@@ -201,37 +195,33 @@ public final class LockedEntities {
 	/**
 	 * Refreshes the entities of a transaction that has just locked its fence rows. A
 	 * former holder may have committed between the grant of the lock and now.
-	 * @param ofOtherLocks runs the results of {@link #newRefreshAfterFencing}
+	 * @param manualLocks the locks that the thread has acquired
 	 * @return whether that may have read from the database
 	 */
-	public static boolean refreshAfterFencing(Runnable ofOtherLocks) {
-		AtomicBoolean entities = new AtomicBoolean();
-		try (Registration binding = ThreadLocals.bind(found, entities)) {
-			Scope scope = innermost.get();
-			if (scope != null) {
-				scope.refreshAfterFencing();
-			}
-			ofOtherLocks.run();
+	public static boolean refreshAfterFencing(List<Hold> manualLocks) {
+		boolean found = CallerHolds.view(Scope.class) instanceof Scope scope && scope.refreshAfterFencing();
+		for (Hold lock : manualLocks) {
+			found |= lock.fenced();
 		}
-		return entities.get();
+		return found;
 	}
 
 	/**
 	 * Returns what does the same for one grant of a lock that is not tied to a method.
 	 * @return null if entities are left alone
 	 */
-	public @Nullable Runnable newRefreshAfterFencing() {
+	public @Nullable BooleanSupplier newRefreshAfterFencing() {
 		return this.enabled ? new Scope(this.warnings, false, new HashSet<>())::refreshAfterFencing : null;
 	}
 
 	static boolean isUnderLock() {
-		return innermost.get() != null || CallerHolds.manual().stream().anyMatch(Hold::refreshesEntities);
+		return CallerHolds.view(Scope.class) != null || CallerHolds.acquired().stream().anyMatch(Hold::refreshesEntities);
 	}
 
 	/**
 	 * How a lock relates to those that its thread held before.
 	 */
-	public enum Grant {
+	public enum Entry {
 
 		/**
 		 * The thread held none.
@@ -259,16 +249,15 @@ public final class LockedEntities {
 	 */
 	private record Scope(StaleEntityWarnings warnings, boolean inherited, Set<Object> fenced) {
 
-		void refreshAfterFencing() {
+		boolean refreshAfterFencing() {
+			boolean found = false;
 			for (BoundEntityManager manager : BoundEntityManager.all()) {
 				if (manager.isInTransaction() && this.fenced.add(manager.factory())) {
-					AtomicBoolean entities = found.get();
-					if (entities != null && manager.mayHaveEntities()) {
-						entities.set(true);
-					}
+					found |= manager.mayHaveEntities();
 					manager.refresh(this.warnings);
 				}
 			}
+			return found;
 		}
 
 	}

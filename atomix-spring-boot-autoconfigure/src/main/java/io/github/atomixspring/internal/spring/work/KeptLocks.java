@@ -17,14 +17,13 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.hold.GrantUsers;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.lock.LockLostException;
@@ -42,15 +41,14 @@ public final class KeptLocks {
 
 	private static final Log logger = LogFactory.getLog(KeptLocks.class);
 
-	private final Map<GrantUsers, String> names = new LinkedHashMap<>();
+	private final SequencedSet<Hold> locks = new LinkedHashSet<>();
 
 	/**
 	 * Keeps a lock, unless it is kept already or belongs to a handle.
 	 */
 	public synchronized void add(Hold lock) {
-		GrantUsers users = lock.users();
-		if (users != null && !this.names.containsKey(users) && users.join()) {
-			this.names.put(users, lock.name());
+		if (!this.locks.contains(lock) && lock.join()) {
+			this.locks.add(lock);
 		}
 	}
 
@@ -71,11 +69,11 @@ public final class KeptLocks {
 	}
 
 	private synchronized List<CompletableFuture<Void>> beginRelease() {
-		List<CompletableFuture<Void>> releases = new ArrayList<>(this.names.size());
-		try (Registration batch = (this.names.size() > 1) ? this.names.keySet().iterator().next().beginBatch() : null) {
-			this.names.forEach((users, name) -> releases.add(unlessUnconfirmed(name, users.leave())));
+		List<CompletableFuture<Void>> releases = new ArrayList<>(this.locks.size());
+		try (Registration batch = (this.locks.size() > 1) ? this.locks.getFirst().beginBatch() : null) {
+			this.locks.forEach((lock) -> releases.add(unlessUnconfirmed(lock.name(), lock.leave())));
 		}
-		this.names.clear();
+		this.locks.clear();
 		return releases;
 	}
 

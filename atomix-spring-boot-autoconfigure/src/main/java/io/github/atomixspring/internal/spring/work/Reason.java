@@ -65,8 +65,8 @@ public enum Reason {
 		return "The transaction is rolled back. Atomix has given up its work, because " + this.clause;
 	}
 
-	AtomixException refusal(Grant grant) {
-		return new AtomixException("The work under the " + grant + " does not go on, because " + this.clause);
+	AtomixException refusal(WorkScope work) {
+		return new AtomixException("The work under the " + work + " does not go on, because " + this.clause);
 	}
 
 }

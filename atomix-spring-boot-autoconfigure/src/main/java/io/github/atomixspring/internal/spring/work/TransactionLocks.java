@@ -38,7 +38,7 @@ public record TransactionLocks(KeptLocks locks) implements TransactionSynchroniz
 	 * unlock them before the commit.
 	 */
 	static void keepThoseOfTheThread() {
-		List<Hold> held = CallerHolds.manual();
+		List<Hold> held = CallerHolds.acquired();
 		if (!held.isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
 			held.forEach(register()::add);
 		}

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,10 +42,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapterRegistry;
 
 /**
- * One piece of work under a grant, on all threads that it is known to use. These rules
+ * One piece of work under a hold, on all threads that it is known to use. These rules
  * hold with and without fencing:
  * <ul>
- * <li>The method does not begin on a grant that is known to be lost.
+ * <li>The method does not begin on a hold that is known to be lost.
  * <li>When the work is given up, the transactions that are open on its threads roll back.
  * <li>A commit that has begun is awaited before the work is given up, so that the
  * {@link Conclusion} agrees with it.
@@ -62,10 +61,9 @@ public final class WorkScope {
 	 */
 	private static final Duration GRACE_AFTER_COMMIT = Duration.ofSeconds(1);
 
-	private final Grant grant;
+	private final Hold hold;
 
-	/** What fences the threads of the work, or null if nothing does. */
-	private final @Nullable Hold hold;
+	private final Set<Protection> protections;
 
 	private final Supplier<? extends @Nullable Registration> context;
 
@@ -104,8 +102,8 @@ public final class WorkScope {
 
 	private volatile boolean repeatable;
 
-	public WorkScope(Grant grant) {
-		this(grant, () -> null, null);
+	public WorkScope(Hold hold, Protection... protections) {
+		this(hold, Set.of(protections), () -> null, null);
 	}
 
 	/**
@@ -113,31 +111,28 @@ public final class WorkScope {
 	 * @param context binds what else the work needs to the calling thread
 	 * @param record makes the work commit exactly once, or null
 	 */
-	public WorkScope(Grant grant, Supplier<? extends @Nullable Registration> context,
+	public WorkScope(Hold hold, Set<Protection> protections, Supplier<? extends @Nullable Registration> context,
 			@Nullable CompletionRecord record) {
-		this.grant = grant;
-		this.hold = (grant.fenced() || grant.guard() != null)
-				? Hold.bound(grant.kind(), grant.name(), grant.token(), grant.held(), grant.guard()) : null;
+		this.hold = hold;
+		this.protections = protections;
 		this.context = context;
 		this.record = record;
 	}
 
 	/**
-	 * Returns the grants under which the calling thread works, the outermost first.
-	 */
-	static List<Grant> currentGrants() {
-		List<Grant> grants = new ArrayList<>();
-		for (WorkScope scope : WorkThread.scopes()) {
-			grants.add(scope.grant);
-		}
-		return grants;
-	}
-
-	/**
-	 * Returns the scope of the calling thread that has a kind of grant, or null.
+	 * Returns the outermost scope of the calling thread with a kind of hold, or null.
 	 */
 	public static @Nullable WorkScope current(String kind) {
-		return WorkThread.scopes().stream().filter((scope) -> scope.grant.kind().equals(kind)).findFirst().orElse(null);
+		for (WorkScope scope : WorkThread.scopes()) {
+			if (scope.hold.is(kind)) {
+				return scope;
+			}
+		}
+		return null;
+	}
+
+	boolean has(Protection protection) {
+		return this.protections.contains(protection);
 	}
 
 	/**
@@ -158,20 +153,13 @@ public final class WorkScope {
 			this.bindings.add(binding);
 		}
 		Registration bound = this.context.get();
-		Registration held = bindHold();
+		Registration held = (has(Protection.FENCING)) ? CallerHolds.bind(List.of(this.hold), null) : CallerHolds.bindForSharedData(this.hold);
 		return () -> {
 			try (bound; held) {
 				this.bindings.remove(binding);
 				binding.close();
 			}
 		};
-	}
-
-	private @Nullable Registration bindHold() {
-		if (this.hold == null) {
-			return null;
-		}
-		return (this.grant.fenced()) ? CallerHolds.bind(this.hold) : CallerHolds.bindForSharedData(this.hold);
 	}
 
 	/**
@@ -215,14 +203,14 @@ public final class WorkScope {
 		if (probe != null && !this.entered && !WorkThread.isInTransaction()) {
 			probe.run();
 		}
-		if (this.hold != null && this.grant.fenced()) {
+		if (has(Protection.FENCING)) {
 			FormerHolders.await(List.of(this.hold), () -> false);
 		}
 		ensureNotGivenUp();
-		if (!this.grant.held().getAsBoolean()) {
+		if (!this.hold.isHeld()) {
 			this.refused = true;
 			throw new AtomixException(
-					"The method is not called, because this instance no longer holds the " + this.grant);
+					"The method is not called, because this instance no longer holds the " + this);
 		}
 		this.entered = true;
 		this.transactions = null;
@@ -238,7 +226,7 @@ public final class WorkScope {
 	private void ensureNotGivenUp() {
 		Reason given = this.reason;
 		if (given != null) {
-			throw given.refusal(this.grant);
+			throw given.refusal(this);
 		}
 	}
 
@@ -396,8 +384,8 @@ public final class WorkScope {
 		return this.repeatable;
 	}
 
-	public Grant grant() {
-		return this.grant;
+	public Hold hold() {
+		return this.hold;
 	}
 
 	public boolean canBePostponed() {
@@ -440,7 +428,7 @@ public final class WorkScope {
 		if (isCommitted() && (interrupted || this.recording)) {
 			if (failure != null) {
 				SafeLog.log(logger::warn,
-						"The work under the " + this.grant + " has failed after its commit, and counts as done",
+						"The work under the " + this + " has failed after its commit, and counts as done",
 						failure);
 			}
 			return new Conclusion(Kind.DONE, null);
@@ -455,7 +443,7 @@ public final class WorkScope {
 		if (this.lockedRow != null && (failure != null || !this.entered || this.recording)) {
 			return new Conclusion(Kind.LOCKED_OUT, failure, this.lockedRow);
 		}
-		if (!this.entered && (this.refused || (failure != null && !this.grant.held().getAsBoolean()))) {
+		if (!this.entered && (this.refused || (failure != null && !this.hold.isHeld()))) {
 			return new Conclusion(Kind.LOST, failure);
 		}
 		if (this.recording) {
@@ -466,6 +454,29 @@ public final class WorkScope {
 					: new IllegalStateException("The transaction of a method with exactlyOnce has not committed"));
 		}
 		return new Conclusion((failure != null) ? Kind.FAILED : Kind.DONE, failure);
+	}
+
+	@Override
+	public String toString() {
+		return this.hold.kind() + " '" + this.hold.name() + "'";
+	}
+
+	/**
+	 * What a scope does for the transactions of its work.
+	 */
+	public enum Protection {
+
+		/**
+		 * Its hold fences them, if fencing is on.
+		 */
+		FENCING,
+
+		/**
+		 * They bypass the second-level cache. For a lock, {@code LockedEntities} decides
+		 * that instead.
+		 */
+		CURRENT_ROWS
+
 	}
 
 }

@@ -24,10 +24,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
 import io.github.atomixspring.internal.spring.jpa.UnflushedChanges;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -136,9 +138,9 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		if (failure != null || !execution.isNewTransaction()) {
 			return;
 		}
-		List<Grant> grants = WorkScope.currentGrants();
+		List<WorkScope> scopes = WorkThread.scopes();
 		OpenTransaction transaction = new OpenTransaction(this.manager, execution,
-				(Libraries.JDBC && !grants.isEmpty()) ? ConnectionWatchdog.ofCurrentThread() : List.of());
+				(Libraries.JDBC && !(scopes.isEmpty() && CallerHolds.bound().isEmpty())) ? ConnectionWatchdog.ofCurrentThread() : List.of());
 		WorkThread thread = WorkThread.current();
 		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {
@@ -147,7 +149,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 				TransactionSynchronizationManager.registerSynchronization(new End(thread, transaction));
 			}
 			TransactionLocks.keepThoseOfTheThread();
-			CurrentRows.afterBegin(grants.stream().anyMatch(Grant::currentRows));
+			CurrentRows.afterBegin(scopes.stream().anyMatch((scope) -> scope.has(Protection.CURRENT_ROWS)));
 			this.fencing.forEach((step) -> step.afterBegin(status));
 		}
 		catch (RuntimeException | Error ex) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Cart;
 import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Line;
 import io.github.atomixspring.primitive.Registration;
@@ -374,8 +374,8 @@ class LoadedRowsTests {
 	}
 
 	private void locked(Runnable work) {
-		try (Registration hold = CallerHolds.bind(Hold.bound(Hold.LOCK, "cart", ++this.token, () -> true, null));
-				Registration call = this.locks.refresh(Grant.FIRST, new Object[0], false)) {
+		try (Registration hold = CallerHolds.bind(List.of(Hold.on(null, Hold.LOCK, "cart", ++this.token, () -> true)), null);
+				Registration call = this.locks.refresh(Entry.FIRST, new Object[0], false)) {
 			work.run();
 		}
 	}

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.jpa.Bank.Note;
 import io.github.atomixspring.internal.spring.jpa.Bank.NoteConverter;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
@@ -119,7 +119,7 @@ class NestedArgumentsTests {
 				+ "VALUES (1, 0, 1, 'Aa', 'new', JSON '{\"gift\": 1}', 1, '2026-01-01 00:00:00Z')");
 		this.otherHolder.update("INSERT INTO line (id, amount, cart_id) VALUES (1, 0, 1)");
 		this.otherHolder.update("INSERT INTO cart_tags (cart_id, tags) VALUES (1, 'new')");
-		this.outer = this.method.refresh(Grant.FIRST, new Object[0], false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false);
 	}
 
 	@AfterEach
@@ -148,11 +148,11 @@ class NestedArgumentsTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "ADDITIONAL", "REENTERED" })
-	void entityFromBeforeTheOuterLockIsRefused(Grant grant) {
+	void entityFromBeforeTheOuterLockIsRefused(Entry grant) {
 		Cart cart = load(false);
 		this.outer.close();
 		this.otherHolder.update("UPDATE cart SET amount = 100");
-		this.outer = this.method.refresh(Grant.FIRST, new Object[0], false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false);
 		assertThatRuntimeException().isThrownBy(() -> nested(grant, cart, () -> this.entities.merge(cart)))
 			.withMessageContainingAll("The method", "with the ID 1", "detached", "@Version");
 		assertThat(amount()).isEqualTo(100);
@@ -170,9 +170,9 @@ class NestedArgumentsTests {
 		// Without its lines, which the flush would refuse first.
 		Cart cart = this.entities.find(Cart.class, 1L);
 		this.outer.close();
-		this.outer = this.method.refresh(Grant.FIRST, new Object[] { cart }, false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[] { cart }, false);
 		assertThatRuntimeException()
-			.isThrownBy(() -> nested(Grant.ADDITIONAL, new Line(), () -> this.entities.merge(cart)))
+			.isThrownBy(() -> nested(Entry.ADDITIONAL, new Line(), () -> this.entities.merge(cart)))
 			.withMessageContaining("Cart with the ID 1");
 	}
 
@@ -228,7 +228,7 @@ class NestedArgumentsTests {
 		Cart cart = load(false);
 		cart.amount++;
 		cart.tags.add("gold");
-		assertThatRuntimeException().isThrownBy(() -> nested(Grant.ADDITIONAL, cart, () -> {
+		assertThatRuntimeException().isThrownBy(() -> nested(Entry.ADDITIONAL, cart, () -> {
 			this.entities.merge(cart);
 			this.entities.flush();
 			throw new IllegalStateException("Deadlock");
@@ -299,7 +299,7 @@ class NestedArgumentsTests {
 	void changedRowCanBeDeletedAndAnEntityWithAVersionBeSaved() {
 		Cart cart = load(false);
 		this.otherHolder.update("UPDATE cart SET amount = 100");
-		nested(Grant.ADDITIONAL, cart, () -> this.entities.remove(this.entities.merge(cart)));
+		nested(Entry.ADDITIONAL, cart, () -> this.entities.remove(this.entities.merge(cart)));
 		assertThat(this.entities.find(Cart.class, 1L)).isNull();
 		Shopper shopper = new Shopper();
 		shopper.id = 1;
@@ -313,7 +313,7 @@ class NestedArgumentsTests {
 		EntityManager second = SharedEntityManagerCreator.createSharedEntityManager(this.secondFactory);
 		Cart cart = second.find(Cart.class, 1L);
 		Runnable save = () -> {
-			try (Registration call = this.method.refresh(Grant.ADDITIONAL, new Object[] { cart }, false)) {
+			try (Registration call = this.method.refresh(Entry.ADDITIONAL, new Object[] { cart }, false)) {
 				new TransactionTemplate(new JpaTransactionManager(this.secondFactory))
 					.executeWithoutResult((status) -> second.merge(cart.deposit()));
 			}
@@ -354,10 +354,10 @@ class NestedArgumentsTests {
 	}
 
 	private void save(Object entity) {
-		nested(Grant.ADDITIONAL, entity, () -> this.entities.merge(entity));
+		nested(Entry.ADDITIONAL, entity, () -> this.entities.merge(entity));
 	}
 
-	private void nested(Grant grant, Object argument, Runnable work) {
+	private void nested(Entry grant, Object argument, Runnable work) {
 		try (Registration call = this.method.refresh(grant, new Object[] { argument }, false)) {
 			this.transaction.executeWithoutResult((status) -> work.run());
 		}

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.Associations;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.Columns;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.Embeddables;
@@ -132,7 +132,7 @@ class RareMappingsTests {
 	}
 
 	private static void refresh() {
-		new LockedEntities("The test", true).refresh(Grant.FIRST, new Object[0], false).close();
+		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false).close();
 	}
 
 	private static void create(Sample sample, EntityManager manager) {

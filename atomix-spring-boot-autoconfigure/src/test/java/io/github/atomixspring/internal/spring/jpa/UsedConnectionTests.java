@@ -30,7 +30,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.docs.SingleMember;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.SessionTargetTests.Stock;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
@@ -251,7 +251,7 @@ class UsedConnectionTests {
 	private static void waitAndRefresh() {
 		LockedEntities locked = new LockedEntities("The test", true);
 		locked.beforeWait();
-		locked.refresh(Grant.FIRST, new Object[0], false).close();
+		locked.refresh(Entry.FIRST, new Object[0], false).close();
 	}
 
 	static void assertRefused(ThrowingCallable lock, String remedy) {

@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.internal.spring.work.WorkApplication.Price;
 import io.github.atomixspring.primitive.Registration;
@@ -102,7 +103,7 @@ class BlockedStatementTests {
 
 	@BeforeEach
 	void lockTheRow() throws SQLException {
-		this.scope = new WorkScope(new Grant("job", "prices", 1, () -> true, false, false));
+		this.scope = new WorkScope(Hold.on(null, "job", "prices", 1, () -> true));
 		this.blocker = this.application.jdbc().getDataSource().getConnection();
 		this.blocker.setAutoCommit(false);
 		this.blocker.createStatement().execute("UPDATE price SET amount = amount + 10");
@@ -209,7 +210,7 @@ class BlockedStatementTests {
 	}
 
 	private CompletableFuture<Boolean> isOpenAfterTimeout(ThrowingConsumer<Connection> work) {
-		WorkScope timed = new WorkScope(new Grant("job", "prices", 1, () -> true, false, false));
+		WorkScope timed = new WorkScope(Hold.on(null, "job", "prices", 1, () -> true));
 		return CompletableFuture.supplyAsync(() -> {
 			try (Registration bound = timed.bind()) {
 				return new TransactionTemplate(this.application.manager()).execute((status) -> {

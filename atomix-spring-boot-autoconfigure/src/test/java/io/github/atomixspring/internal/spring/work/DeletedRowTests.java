@@ -19,7 +19,8 @@ package io.github.atomixspring.internal.spring.work;
 import java.time.Instant;
 import java.util.List;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
@@ -79,8 +80,7 @@ class DeletedRowTests {
 		DistributedLock lock = this.application.node().lock("account-" + passedOn);
 		LockHandle former = lock.async().lock().join();
 		// Nothing has told it of the loss.
-		WorkScope asleep = new WorkScope(new Grant(Fence.LOCK, lock.name(), former.fencingToken(), () -> true, true,
-				false, WriteGuard.of(former).withHeld(() -> true)));
+		WorkScope asleep = new WorkScope(Hold.on(Hold.of(former), Fence.LOCK, lock.name(), former.fencingToken(), () -> true), Protection.FENCING);
 		Fence copy = new Fence(Fence.LOCK, lock.name(), former.fencingToken(), () -> true);
 		lock.forceUnlock(former.fencingToken());
 		lock.lock();

@@ -23,6 +23,7 @@ import java.util.concurrent.FutureTask;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.StoppableThread;
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.primitive.AtomixException;
@@ -57,7 +58,7 @@ class GivenUpWorkTests {
 
 	private final TransactionTemplate transactions = new TransactionTemplate(this.manager);
 
-	private final WorkScope scope = new WorkScope(new Grant("job", "report", 1, () -> true, false, false));
+	private final WorkScope scope = new WorkScope(Hold.on(null, "job", "report", 1, () -> true));
 
 	@BeforeEach
 	void prepare() {

@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 
 import com.mysql.cj.jdbc.JdbcConnection;
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.FenceTable;
@@ -271,7 +272,7 @@ class MariaDbFailoverUrlTests {
 		}
 
 		void inTransaction(Consumer<WorkScope> work) {
-			WorkScope scope = new WorkScope(new Grant("job", "prices", 1, () -> true, false, false));
+			WorkScope scope = new WorkScope(Hold.on(null, "job", "prices", 1, () -> true));
 			try (Registration bound = scope.bind()) {
 				this.transactions.executeWithoutResult((status) -> work.accept(scope));
 			}

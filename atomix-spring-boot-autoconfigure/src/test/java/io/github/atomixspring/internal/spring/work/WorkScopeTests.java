@@ -28,6 +28,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.WorkApplication.Price;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
@@ -440,14 +442,18 @@ class WorkScopeTests {
 			}
 		}
 
+		private Hold hold() {
+			return (this.work == Work.LOCK) ? CallerHolds.bound().getLast() : scope().hold();
+		}
+
 		private void loseGrant() {
-			Grant grant = CollectionUtils.lastElement(WorkScope.currentGrants());
+			Hold grant = hold();
 			revoke();
-			awaitThat(() -> !grant.held().getAsBoolean());
+			awaitThat(() -> !grant.isHeld());
 		}
 
 		private void revoke() {
-			Grant grant = CollectionUtils.lastElement(WorkScope.currentGrants());
+			Hold grant = hold();
 			AtomixReplica node = application.node();
 			switch (this.work) {
 				case LOCK -> node.lock("work").async().forceUnlock(grant.token());

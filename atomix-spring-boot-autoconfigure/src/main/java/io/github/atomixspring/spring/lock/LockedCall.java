@@ -22,12 +22,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.lock.LockChain;
 import io.github.atomixspring.spring.lock.LockQueue.Waiter;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call that holds its locks through its thread, which makes them reentrant.
  */
-final class ThreadLocks {
+final class LockedCall {
 
 	private final LockedMethod method;
 
@@ -44,8 +43,6 @@ final class ThreadLocks {
 	private final List<DistributedLock> locks = new ArrayList<>();
 
 	private final List<Hold> holds = new ArrayList<>();
-
-	private final List<HeldLock> held = new ArrayList<>();
 
 	/** The places of this call in the queues of the locks that it has not reentered. */
 	private final List<Waiter> waiters = new ArrayList<>();
@@ -57,7 +54,7 @@ final class ThreadLocks {
 	 * Creates a call.
 	 * @param transaction the transaction of the caller, if the method takes part in one
 	 */
-	ThreadLocks(LockedMethod method, @Nullable LockedTransaction transaction) {
+	LockedCall(LockedMethod method, @Nullable LockedTransaction transaction) {
 		this.method = method;
 		this.transaction = transaction;
 	}
@@ -96,7 +93,7 @@ final class ThreadLocks {
 		// A call that does not wait cannot deadlock. So it first reenters what it can,
 		// and then asks for all other locks at once.
 		List<DistributedLock> own = (this.method.maxWait().isZero() && wanted.size() > 1)
-				? wanted.stream().filter(ThreadLocks::canReenter).toList() : List.of();
+				? wanted.stream().filter(LockChain::canReenter).toList() : List.of();
 		wanted.removeAll(own);
 		wanted.addAll(0, own);
 		while (this.locks.size() < wanted.size()) {
@@ -108,15 +105,14 @@ final class ThreadLocks {
 			}
 		}
 		if (!own.isEmpty()) {
-			this.held.sort(Comparator.comparingInt((lock) -> names.indexOf(lock.name())));
 			this.holds.sort(Comparator.comparingInt((hold) -> names.indexOf(hold.name())));
 		}
-		Grant grant = (this.waiters.isEmpty()) ? Grant.REENTERED : (first) ? Grant.FIRST : Grant.ADDITIONAL;
+		Entry entry = (this.waiters.isEmpty()) ? Entry.REENTERED : (first) ? Entry.FIRST : Entry.ADDITIONAL;
 		if (this.transaction != null) {
 			this.waiters.forEach(this.transaction::keepPlace);
 			this.waiters.clear();
 		}
-		return this.method.proceed(invocation, HeldLock.allOf(this.held), this.holds, grant);
+		return this.method.proceed(invocation, new HeldLock(this.holds), entry);
 	}
 
 	private Waiter lastWaiter() {
@@ -129,8 +125,8 @@ final class ThreadLocks {
 	 */
 	private String acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
 		DistributedLock first = wanted.get(0);
-		try (Registration bypass = ManualLocks.bypass()) {
-			return (canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, this::keep)
+		try {
+			return (LockChain.canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, this::keep)
 					: awaitLocks(wanted, maxWait);
 		}
 		catch (InterruptedException ex) {
@@ -139,10 +135,6 @@ final class ThreadLocks {
 			}
 			throw this.method.interrupted(first.name(), ex);
 		}
-	}
-
-	private static boolean canReenter(DistributedLock lock) {
-		return (lock instanceof ManagedLock managed) ? managed.canReenter() : lock.isHeldByCurrentThread();
 	}
 
 	private String awaitLocks(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
@@ -165,12 +157,12 @@ final class ThreadLocks {
 
 	private void keep(DistributedLock lock) {
 		this.locks.add(lock);
-		Hold hold = this.method.fencing().find(lock.name());
-		if (hold != null) {
-			this.kept.add(hold);
-			this.holds.add(hold);
+		// A lock that is already lost ends the call, and is released with the others.
+		Hold own = Hold.of(lock);
+		if (own != null) {
+			this.kept.add(own);
 		}
-		this.held.add(HeldLock.of(lock));
+		this.holds.add(HeldLock.holdOf(lock));
 	}
 
 	private void release(Consumer<RuntimeException> losses) {

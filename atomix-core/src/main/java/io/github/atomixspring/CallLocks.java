@@ -14,18 +14,26 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.bridge;
+package io.github.atomixspring;
+
+import io.github.atomixspring.lock.DistributedLock;
 
 /**
- * A lock that {@code @Locked} or the lock registry shares with the code of the
- * application.
+ * Gives a call its locks without the record that makes {@link Atomix#lock} return the
+ * same object again, which costs a weak reference for each name.
+ * <p>
+ * This is not API: applications get their locks from {@code Atomix}.
+ *
+ * @since 0.1.0
+ * @hidden
  */
-public interface ManagedLock {
+public final class CallLocks {
 
-	/**
-	 * Returns whether the calling thread would get the lock without asking the cluster,
-	 * because it holds the lock, or one of its transactions keeps it.
-	 */
-	boolean canReenter();
+	private CallLocks() {
+	}
+
+	public static DistributedLock of(Atomix atomix, String name) {
+		return (atomix instanceof AbstractNode node) ? node.lockForCall(name) : atomix.lock(name);
+	}
 
 }

@@ -19,10 +19,8 @@ package io.github.atomixspring.spring.integration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.hold.GrantUsers;
-import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
@@ -34,15 +32,14 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.Assert;
 
 /**
- * What a thread holds, from the first acquisition to the last release. Only the time to
- * live concerns other threads.
+ * The hold of a registry's lock, which also ends with its time to live.
  */
-final class LockHold {
+final class RegistryHold extends Hold {
 
 	/**
 	 * Longer ones count as this one.
 	 */
-	private static final Duration MAX_TIME_TO_LIVE = Duration.ofDays(36_500);
+	static final Duration MAX_TIME_TO_LIVE = Duration.ofDays(36_500);
 
 	private static final int RENEWALS_PER_TIME_TO_LIVE = 3;
 
@@ -53,10 +50,6 @@ final class LockHold {
 	private final @Nullable TaskScheduler renewals;
 
 	private final Thread owner = Thread.currentThread();
-
-	private long entries = 1;
-
-	private final GrantUsers users;
 
 	private @Nullable Duration timeToLive;
 
@@ -72,17 +65,8 @@ final class LockHold {
 
 	private @Nullable Future<?> renewal;
 
-	/**
-	 * The lost hold that this one has replaced, and which the thread may still unlock.
-	 */
-	private @Nullable LockHold replaced;
-
-	private LockHold(Scheduler scheduler, LockHandle handle, @Nullable TaskScheduler renewals,
-			Consumer<LockHold> onRelease) {
-		this.users = new GrantUsers(() -> {
-			onRelease.accept(this);
-			return release();
-		});
+	private RegistryHold(Scheduler scheduler, String name, LockHandle handle, @Nullable TaskScheduler renewals) {
+		super(LOCK, name, handle.fencingToken(), Hold.of(handle));
 		this.scheduler = scheduler;
 		this.handle = handle;
 		this.renewals = renewals;
@@ -92,11 +76,10 @@ final class LockHold {
 	 * Begins a hold of the calling thread.
 	 * @param timeToLive the time to live, or null
 	 * @param renewals renews the time to live, or null
-	 * @param onRelease is told when neither the thread nor a transaction needs the hold
 	 */
-	static LockHold begin(Scheduler scheduler, LockHandle handle, @Nullable Duration timeToLive,
-			@Nullable TaskScheduler renewals, Consumer<LockHold> onRelease) {
-		LockHold hold = new LockHold(scheduler, handle, renewals, onRelease);
+	static RegistryHold begin(Scheduler scheduler, String name, LockHandle handle, @Nullable Duration timeToLive,
+			@Nullable TaskScheduler renewals) {
+		RegistryHold hold = new RegistryHold(scheduler, name, handle, renewals);
 		boolean begun = false;
 		try {
 			hold.renew(timeToLive);
@@ -121,28 +104,15 @@ final class LockHold {
 		return (timeToLive.compareTo(MAX_TIME_TO_LIVE) > 0) ? MAX_TIME_TO_LIVE : timeToLive;
 	}
 
-	long fencingToken() {
-		return this.handle.fencingToken();
-	}
-
-	GrantUsers users() {
-		return this.users;
-	}
-
-	@Nullable WriteGuard guard() {
-		return WriteGuard.of(this.handle);
-	}
-
 	/**
-	 * Acquires once more.
+	 * Extends the time to live for a reentry.
 	 * @param atLeast the least time to live from now on, or null
 	 * @return whether it is held; if not, nothing was done
 	 */
-	synchronized boolean enter(@Nullable Duration atLeast) {
+	synchronized boolean extend(@Nullable Duration atLeast) {
 		if (!isHeld()) {
 			return false;
 		}
-		this.entries++;
 		if (atLeast != null && this.timeToLive != null
 				&& this.scheduler.nanoTime() + atLeast.toNanos() - this.deadline > 0) {
 			count(atLeast);
@@ -150,18 +120,8 @@ final class LockHold {
 		return true;
 	}
 
-	/**
-	 * Releases once.
-	 * @return whether this was the last time
-	 */
-	synchronized boolean leave() {
-		return --this.entries == 0;
-	}
-
-	/**
-	 * Returns whether this node can vouch for the hold now.
-	 */
-	synchronized boolean isHeld() {
+	@Override
+	public synchronized boolean isHeld() {
 		if (!this.ended && this.timeToLive != null && this.scheduler.nanoTime() - this.deadline >= 0) {
 			expire();
 		}
@@ -169,32 +129,14 @@ final class LockHold {
 	}
 
 	/**
-	 * Returns whether the time to live has expired at least the given time ago.
+	 * Returns whether the time to live has expired.
 	 */
-	synchronized boolean hasExpired(long nanosAgo) {
-		return this.ended && this.timeToLive != null && this.scheduler.nanoTime() - this.deadline >= nanosAgo;
+	synchronized boolean hasExpired() {
+		return hasExpiredBy(this.scheduler.nanoTime());
 	}
 
-	/**
-	 * Takes the place of a lost hold of the same thread. All lost holds are merged into
-	 * one, since a thread that relies on the time to live never unlocks.
-	 */
-	LockHold replace(LockHold previous) {
-		if (previous.replaced != null) {
-			previous.entries += previous.replaced.entries;
-			previous.replaced = null;
-		}
-		this.replaced = previous;
-		return this;
-	}
-
-	/**
-	 * Returns the lost hold that this one has replaced, and forgets it.
-	 */
-	@Nullable LockHold removeReplaced() {
-		LockHold lost = this.replaced;
-		this.replaced = null;
-		return lost;
+	synchronized boolean hasExpiredBy(long nanoTime) {
+		return this.ended && this.timeToLive != null && nanoTime - this.deadline >= 0;
 	}
 
 	/**
@@ -218,7 +160,8 @@ final class LockHold {
 	 * @return completes when the cluster has taken it; fails with
 	 * {@link LockLostException} if it was lost before
 	 */
-	private synchronized CompletableFuture<Void> release() {
+	@Override
+	protected synchronized CompletableFuture<Void> release() {
 		if (this.ended) {
 			return CompletableFuture.failedFuture(reportLoss());
 		}
@@ -232,9 +175,8 @@ final class LockHold {
 	synchronized void abandon() {
 		if (!this.ended) {
 			end();
-			WriteGuard guard = guard();
-			if (guard != null) {
-				guard.pending().abandon();
+			if (origin() instanceof Origin origin) {
+				origin.abandon();
 			}
 			this.handle.unlock();
 		}
