@@ -150,6 +150,8 @@ class FreedPrimitivesTests {
 		this.other.topic("a", Codecs.strings()).publish("news");
 		this.other.taskQueue("a", TASKS).submit("task");
 		assertThat(this.heard).hasSize(3).contains("news", "task");
+		this.other.lock("a").forceUnlock(this.node.lock("a").async().lock().join().fencingToken());
+		assertThat(this.heard).hasSize(4).contains("a");
 		assertThat(this.other.messageBus("a").send("echo", "ping", String.class)).isEqualTo("ping");
 	}
 
@@ -167,7 +169,7 @@ class FreedPrimitivesTests {
 
 	private List<Registration> register() {
 		GroupPartitions partitions = watch(this.node.group("c", GROUP)).partitions(1, 1);
-		return List.of(watch(this.node.lock("a")).addLostListener((name, token) -> this.heard.add(name)),
+		return List.of(this.node.lock("a").addLostListener((name, token) -> this.heard.add(name)),
 				watch(this.node.semaphore("a", 1)).addLostListener((name, lost) -> this.heard.add(name)),
 				watch(this.node.election("a")).observe(this.heard::add),
 				watch(this.node.map("a", MAP)).addListener(this.heard::add),
@@ -216,14 +218,15 @@ class FreedPrimitivesTests {
 
 	@Test
 	void holdsCandidatesAndMembersKeepTheirPrimitives() throws Exception {
-		watch(this.node.lock("a")).lock();
-		watch(this.node.lock("b")).async().lock().join();
+		this.node.lock("a").lock();
+		this.node.lock("b").async().lock().join();
 		watch(this.node.semaphore("a", 1)).acquire();
 		watch(this.node.semaphore("b", 1)).async().acquire().join();
 		watch(this.node.election("a")).campaign("me");
 		watch(this.node.group("a", GROUP)).join();
 		assertNoneIsFreed();
 		this.node.lock("a").unlock();
+		assertThat(this.other.lock("b").tryLock()).isFalse();
 		this.node.semaphore("a", 1).release();
 		assertThat(this.node.election("a").isLeader("me")).isTrue();
 	}

@@ -121,7 +121,7 @@ final class PrimitiveTable {
 	private @Nullable Result checkGuards(TransactionMessages.Fenced fenced) {
 		return (fenced.command() instanceof TransactionMessages.Fenced)
 				? ErrorCode.ILLEGAL.failure("A fenced command cannot contain another one")
-				: CommitCheck.checkGuards(fenced.guards(), this::find, this.context);
+				: CommitValidation.checkGuards(fenced.guards(), this::find, this.context);
 	}
 
 	/**
@@ -161,7 +161,7 @@ final class PrimitiveTable {
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {
 		// A conflict also tells the caller something about these primitives.
 		show(commit, session);
-		Result refusal = CommitCheck.check(commit, bytes, this::find, this.context);
+		Result refusal = CommitValidation.check(commit, bytes, this::find, this.context);
 		if (refusal != null) {
 			return refusal;
 		}

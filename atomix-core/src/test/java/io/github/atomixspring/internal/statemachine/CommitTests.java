@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CommitCheck} and what {@link ReplicatedState} makes of it.
+ * Tests for {@link CommitValidation} and what {@link ReplicatedState} makes of it.
  */
 class CommitTests {
 

@@ -25,14 +25,15 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
-import io.github.atomixspring.internal.spring.work.AfterCommit;
-import io.github.atomixspring.internal.spring.work.SilentRollbacks;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Outcome;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -55,9 +56,6 @@ final class CacheTransactions<K, E> {
 
 	private final CachePolicy policy;
 
-	/** A search of the synchronizations would copy and sort them for each hit. */
-	private final ThreadLocal<@Nullable Binding> bound = new ThreadLocal<>();
-
 	/** Spares most hits even the thread-local variable. */
 	private final AtomicInteger open = new AtomicInteger();
 
@@ -69,13 +67,13 @@ final class CacheTransactions<K, E> {
 	}
 
 	static void afterCommit(Runnable work) {
-		if (!Libraries.TRANSACTIONS || !AfterCommit.defer(work)) {
+		if (!Libraries.TRANSACTIONS || !OpenTransaction.defer(Stage.CACHES, work)) {
 			work.run();
 		}
 	}
 
 	static boolean isActive() {
-		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive();
+		return Libraries.TRANSACTIONS && OpenTransaction.isActive();
 	}
 
 	static boolean isWriting() {
@@ -94,8 +92,14 @@ final class CacheTransactions<K, E> {
 	 * Like {@link #current}, but returns null if nothing has been noted yet.
 	 */
 	private @Nullable PendingChanges<K, E> find() {
-		Binding binding = (this.open.get() > 0) ? this.bound.get() : null;
-		return (binding != null && !binding.ended && AfterCommit.isTransactionActive()) ? binding.pending : null;
+		OpenTransaction transaction = (this.open.get() > 0 && isActive()) ? OpenTransaction.find() : null;
+		return (transaction != null && transaction.part(this, Part.class) instanceof CacheTransactions<?, ?>.Binding binding && !binding.ended) ? own(binding) : null;
+	}
+
+	// Each cache attaches its part under its own key.
+	@SuppressWarnings("unchecked")
+	private PendingChanges<K, E> own(CacheTransactions<?, ?>.Binding binding) {
+		return (PendingChanges<K, E>) binding.pending;
 	}
 
 	/**
@@ -177,9 +181,9 @@ final class CacheTransactions<K, E> {
 	/**
 	 * Keeps the evictions of a transaction, and drops its values, which may have been
 	 * rolled back.
-	 * @param savepoint where the rollback ends, or null for the beginning
+	 * @param mark where the rollback ends, or zero for the beginning
 	 */
-	private void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
+	private void undo(PendingChanges<K, E> pending, int mark) {
 		if (pending.hasManualPuts() && this.policy.warnsOfDroppedPut().getAsBoolean()) {
 			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
 					+ "survive a rollback, as a count of failed logins must, set '"
@@ -188,18 +192,19 @@ final class CacheTransactions<K, E> {
 					+ "This is logged once for each declared cache, and once for all others");
 		}
 		pending.dropValues();
-		this.store.unload(pending.removeLoadedSince(savepoint));
+		this.store.unload(pending.removeLoadedSince(mark));
 	}
 
 	/**
 	 * Ends a transaction. If its outcome is unknown, neither old nor new values stay.
 	 */
-	private void complete(PendingChanges<K, E> pending, boolean committed, boolean rolledBack) {
+	private void complete(PendingChanges<K, E> pending, Outcome outcome) {
+		boolean rolledBack = outcome == Outcome.ROLLED_BACK;
 		if (rolledBack && this.policy.keepOnRollback()) {
 			return;
 		}
-		if (!committed) {
-			undo(pending, null);
+		if (outcome != Outcome.COMMITTED) {
+			undo(pending, 0);
 		}
 		if (pending.hasChanges()) {
 			changed((pending.isCleared()) ? null : pending.changes().keySet());
@@ -208,76 +213,48 @@ final class CacheTransactions<K, E> {
 	}
 
 	/**
-	 * Comes before the completion callbacks of the application, which must neither read
+	 * Ends before the completion callbacks of the application, which must neither read
 	 * what was rolled back, nor find these changes in transactions of their own.
 	 */
-	private final class Binding implements TransactionSynchronization {
+	private final class Binding implements Part {
 
 		private final PendingChanges<K, E> pending = new PendingChanges<>(owner(),
 				CacheTransactions.this.store.limits());
 
 		private volatile boolean ended;
 
-		private boolean silentlyRolledBack;
-
 		PendingChanges<K, E> register() {
-			TransactionSynchronizationManager.registerSynchronization(this);
+			OpenTransaction transaction = OpenTransaction.current();
+			boolean late = transaction.isCompleting();
+			transaction.attach(CacheTransactions.this, this);
 			// A commit keeps its place among the puts that a decorator has held back.
-			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-				@Override
-				public void afterCommit() {
-					Binding.this.afterCompletion(STATUS_COMMITTED);
-				}
-
-			});
+			transaction.afterCommitInTurn(
+					() -> ended((!late && transaction.hasFailedStatement()) ? Outcome.ROLLED_BACK : Outcome.COMMITTED));
 			CacheTransactions.this.open.incrementAndGet();
-			resume();
 			return this.pending;
 		}
 
 		@Override
-		public int getOrder() {
-			return HIGHEST_PRECEDENCE;
+		public Stage stage() {
+			return Stage.CACHES;
 		}
 
 		@Override
-		public void suspend() {
-			if (CacheTransactions.this.bound.get() == this) {
-				CacheTransactions.this.bound.remove();
-			}
+		public int mark() {
+			return this.pending.mark();
 		}
 
 		@Override
-		public void resume() {
-			if (!this.ended) {
-				CacheTransactions.this.bound.set(this);
-			}
+		public void rollBackTo(int mark) {
+			undo(this.pending, mark);
 		}
 
 		@Override
-		public void savepoint(Object savepoint) {
-			this.pending.setSavepoint(savepoint);
-		}
-
-		@Override
-		public void savepointRollback(Object savepoint) {
-			undo(this.pending, savepoint);
-		}
-
-		@Override
-		public void beforeCompletion() {
-			this.silentlyRolledBack = SilentRollbacks.isImminent();
-		}
-
-		@Override
-		public void afterCompletion(int status) {
+		public void ended(Outcome outcome) {
 			if (!this.ended) {
 				this.ended = true;
-				suspend();
 				CacheTransactions.this.open.decrementAndGet();
-				complete(this.pending, status == STATUS_COMMITTED && !this.silentlyRolledBack,
-						status == STATUS_ROLLED_BACK || this.silentlyRolledBack);
+				complete(this.pending, outcome);
 			}
 		}
 

@@ -70,8 +70,8 @@ final class PendingChanges<K, E> {
 	 */
 	private final Map<Change<E>, Supplier<@Nullable E>> values = new LinkedHashMap<>(16, 0.75f, true);
 
-	/** The keys that it has loaded for everybody, each with the savepoint before it. */
-	private final Map<K, @Nullable Object> loaded = new HashMap<>();
+	/** The keys that it has loaded for everybody, each with the mark before it. */
+	private final Map<K, Integer> loaded = new HashMap<>();
 
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
 	private final Set<K> retainedKeys = new HashSet<>();
@@ -79,8 +79,8 @@ final class PendingChanges<K, E> {
 	/** The weight of the values that it has loaded for itself. */
 	private final AtomicLong weight = new AtomicLong();
 
-	/** Only the latest one is known, since Spring does not report their release. */
-	private @Nullable Object savepoint;
+	/** How many savepoints it has seen. */
+	private int mark;
 
 	private boolean cleared;
 
@@ -197,12 +197,12 @@ final class PendingChanges<K, E> {
 			this.loadedMore = true;
 		}
 		else {
-			this.loaded.put(key, this.savepoint);
+			this.loaded.put(key, this.mark);
 		}
 	}
 
-	void setSavepoint(Object savepoint) {
-		this.savepoint = savepoint;
+	int mark() {
+		return ++this.mark;
 	}
 
 	boolean hasManualPuts() {
@@ -220,19 +220,18 @@ final class PendingChanges<K, E> {
 
 	/**
 	 * Forgets the loads that a rollback may have made wrong.
-	 * @param target where the rollback ends, or null for the beginning
+	 * @param target the mark at which the rollback ends, or zero for the beginning
 	 * @return their keys, or null for all
 	 */
-	@Nullable List<K> removeLoadedSince(@Nullable Object target) {
+	@Nullable List<K> removeLoadedSince(int target) {
 		if (this.loadedMore) {
 			this.loaded.clear();
 			this.loadedMore = false;
 			return null;
 		}
-		boolean latest = target != null && target == this.savepoint;
 		List<K> keys = this.loaded.keySet()
 			.stream()
-			.filter((key) -> !latest || this.loaded.get(key) == target)
+			.filter((key) -> this.loaded.getOrDefault(key, target) >= target)
 			.toList();
 		keys.forEach(this.loaded::remove);
 		return keys;

@@ -16,15 +16,14 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.BoundEntityManagers;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.internal.spring.work.SilentRollbacks;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import jakarta.persistence.EntityManager;
@@ -33,10 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -55,11 +51,6 @@ public final class ReadScopes implements BeanPostProcessor {
 			&& ClassUtils.isPresent("jakarta.persistence.EntityManager", ReadScopes.class.getClassLoader())
 			&& ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder",
 					ReadScopes.class.getClassLoader());
-
-	/** How many transactions of a thread are suspended, which Spring does not tell. */
-	private static final ThreadLocal<@Nullable Integer> suspended = new ThreadLocal<>();
-
-	private final List<Transactions> managers = new CopyOnWriteArrayList<>();
 
 	private volatile @Nullable Scheduler clock;
 
@@ -107,7 +98,7 @@ public final class ReadScopes implements BeanPostProcessor {
 	}
 
 	static int suspendedTransactions() {
-		return Objects.requireNonNullElse(suspended.get(), 0);
+		return (Libraries.TRANSACTIONS) ? Transactions.suspended() : 0;
 	}
 
 	/**
@@ -115,115 +106,84 @@ public final class ReadScopes implements BeanPostProcessor {
 	 * back.
 	 */
 	static boolean isSilentlyRolledBack() {
-		return mayExist() && Transactions.current() instanceof Transactions.Began began && began.silentlyRolledBack;
+		return mayExist() && Transactions.current() instanceof Began began && began.isSilentlyRolledBack();
 	}
 
 	private static @Nullable ReadScope earlier(@Nullable ReadScope one, @Nullable ReadScope other) {
 		return (one == null || (other != null && other.began() - one.began() < 0)) ? other : one;
 	}
 
-	private static final class Transactions implements TransactionExecutionListener {
-
-		/** Another listener may already read before this one hears of the beginning. */
-		private final ThreadLocal<@Nullable Long> beginning = new ThreadLocal<>();
-
-		private final ReadScopes scopes;
-
-		private Transactions(ReadScopes scopes) {
-			this.scopes = scopes;
-		}
+	private record Transactions(ReadScopes scopes) implements WorkTransactions.Participant {
 
 		static void watch(Object bean, ReadScopes scopes) {
-			AbstractPlatformTransactionManager manager = WorkTransactions.managerOf(bean);
-			if (manager != null) {
-				// The application may have given it a list that cannot be changed.
-				List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
-				Transactions listener = new Transactions(scopes);
-				all.add(listener);
-				scopes.managers.add(listener);
-				manager.setTransactionExecutionListeners(all);
+			if (WorkTransactions.managerOf(bean) instanceof AbstractPlatformTransactionManager manager) {
+				WorkTransactions.of(manager).add(new Transactions(scopes));
 			}
 		}
 
-		static boolean isBeginningOrOpen(ReadScopes scopes) {
-			return TransactionSynchronizationManager.isSynchronizationActive()
-					|| scopes.managers.stream().anyMatch((manager) -> manager.beginning.get() != null);
+		static boolean isBeginningOrOpen() {
+			return TransactionSynchronizationManager.isSynchronizationActive() || OpenTransaction.isBeginning();
+		}
+
+		static int suspended() {
+			int suspended = 0;
+			for (Began began : OpenTransaction.all(Began.class)) {
+				suspended += (began.transaction.isSuspended()) ? 1 : 0;
+			}
+			return suspended;
 		}
 
 		static @Nullable ReadScope scope() {
-			Began began = current();
-			return (began != null) ? began.scope : null;
+			return (current() instanceof Began began) ? began.scope : null;
 		}
 
 		static @Nullable Began current() {
-			if (TransactionSynchronizationManager.isSynchronizationActive()) {
-				for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
-					if (each instanceof Began began) {
-						return began;
-					}
-				}
+			return (OpenTransaction.find() instanceof OpenTransaction open) ? open.part(Began.class) : null;
+		}
+
+		// Another listener may already read before ours hears that it has begun.
+		@Override
+		public void beforeBegin(OpenTransaction transaction) {
+			if (!transaction.status().isNested() && transaction.part(Began.class) == null && this.scopes.now() instanceof Long now) {
+				transaction.attach(new Began(transaction, now));
 			}
-			return null;
+		}
+
+	}
+
+	private static final class Began implements Part {
+
+		private final OpenTransaction transaction;
+
+		private final ReadScope scope;
+
+		private boolean committing;
+
+		Began(OpenTransaction transaction, long time) {
+			this.transaction = transaction;
+			this.scope = new ReadScope(time, false);
 		}
 
 		@Override
-		public void beforeBegin(TransactionExecution transaction) {
-			if (!transaction.isNested()) {
-				this.beginning.set(this.scopes.now());
-			}
+		public Stage stage() {
+			return Stage.CACHES;
 		}
 
 		@Override
-		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-			Long time = this.beginning.get();
-			this.beginning.remove();
-			if (time != null && failure == null && TransactionSynchronizationManager.isSynchronizationActive()) {
-				TransactionSynchronizationManager.registerSynchronization(new Began(time));
-			}
+		public void beforeCommit() {
+			this.committing = true;
 		}
 
-		/**
-		 * As a synchronization, it is suspended and ended together with its transaction.
-		 */
-		private static final class Began implements TransactionSynchronization {
+		// A caller knows of an ordinary rollback, so its result may be cached.
+		boolean isSilentlyRolledBack() {
+			return this.committing && this.transaction.hasFailedStatement();
+		}
 
-			private final ReadScope scope;
-
-			private boolean committing;
-
-			private boolean silentlyRolledBack;
-
-			Began(long time) {
-				this.scope = new ReadScope(time, false);
+		@Override
+		public void beforeCompletion() {
+			if (isSilentlyRolledBack()) {
+				SilentRollbacks.note();
 			}
-
-			@Override
-			public void suspend() {
-				suspended.set(suspendedTransactions() + 1);
-			}
-
-			@Override
-			public void resume() {
-				suspended.set(suspendedTransactions() - 1);
-				if (suspendedTransactions() <= 0) {
-					suspended.remove();
-				}
-			}
-
-			@Override
-			public void beforeCommit(boolean readOnly) {
-				this.committing = true;
-			}
-
-			// A caller knows of an ordinary rollback, so its result may be cached.
-			@Override
-			public void beforeCompletion() {
-				this.silentlyRolledBack = this.committing && SilentRollbacks.isImminent();
-				if (this.silentlyRolledBack) {
-					SilentRollbacks.note();
-				}
-			}
-
 		}
 
 	}
@@ -241,7 +201,7 @@ public final class ReadScopes implements BeanPostProcessor {
 				unit.setEntityManagerInitializer((manager) -> {
 					Long now = scopes.now();
 					if (now != null) {
-						manager.setProperty(OPENED, new ReadScope(now, !Transactions.isBeginningOrOpen(scopes)));
+						manager.setProperty(OPENED, new ReadScope(now, !Transactions.isBeginningOrOpen()));
 					}
 					if (own != null) {
 						own.accept(manager);

@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import io.github.atomixspring.primitive.Registration;
@@ -103,7 +104,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		List<Hold> bound = CallerHolds.bound();
 		Assert.state(!bound.isEmpty(), "No fence is bound to this thread");
 		if (Libraries.TRANSACTIONS) {
-			OpenTransactions.join(List.of(bound.getLast()));
+			OpenTransaction.join(List.of(bound.getLast()));
 		}
 	}
 

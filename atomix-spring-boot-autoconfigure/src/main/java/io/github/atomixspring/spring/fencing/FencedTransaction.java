@@ -16,9 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -31,22 +29,25 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.spring.work.KeptLocks;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open transaction that may write, and the rows of fences that it has locked.
+ * The rows of fences that an open transaction has locked.
  */
-final class FencedTransaction {
+final class FencedTransaction implements Part {
 
 	private static final Log logger = LogFactory.getLog(FencedTransaction.class);
 
-	private static final ThreadLocal<@Nullable FencedTransaction> innermost = new ThreadLocal<>();
+	/** Those around this one, the innermost first. */
+	private final List<FencedTransaction> outer = open();
 
-	private final @Nullable FencedTransaction outer = innermost.get();
+	private final OpenTransaction transaction;
 
 	private final List<Hold> enclosing;
 
@@ -63,8 +64,6 @@ final class FencedTransaction {
 
 	private final Rows database;
 
-	private final KeptLocks kept = new KeptLocks();
-
 	private boolean connected;
 
 	private @Nullable Boolean hasTable;
@@ -73,36 +72,34 @@ final class FencedTransaction {
 
 	private @Nullable RuntimeException failure;
 
-	private FencedTransaction(List<Hold> enclosing, Rows database) {
+	FencedTransaction(OpenTransaction transaction, List<Hold> enclosing, Rows database) {
+		this.transaction = transaction;
 		this.enclosing = enclosing;
 		this.database = database;
 		this.connected = database.routing() == null;
 	}
 
-	static FencedTransaction open(List<Hold> enclosing, Rows database) {
-		FencedTransaction transaction = new FencedTransaction(enclosing, database);
-		innermost.set(transaction);
-		return transaction;
+	/**
+	 * Returns those of the calling thread, the innermost first.
+	 */
+	private static List<FencedTransaction> open() {
+		List<FencedTransaction> all = OpenTransaction.all(FencedTransaction.class);
+		all.removeIf((fenced) -> fenced.transaction.isCompleting());
+		return all.reversed();
 	}
 
-	static @Nullable FencedTransaction find(Object status) {
-		FencedTransaction open = innermost.get();
-		return (open != null && open.database.status() == status) ? open : null;
+	@Override
+	public Stage stage() {
+		return Stage.FENCE;
 	}
 
-	static void join(List<Hold> fences) {
-		// The outermost first, so that the others can borrow its row.
-		Deque<FencedTransaction> active = new ArrayDeque<>();
-		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
-			if (!open.database.isSuspended()) {
-				active.push(open);
-			}
-		}
-		for (FencedTransaction open : active) {
-			boolean current = open.database.checksJoined();
-			open.enter(fences, current);
-			if (!current && !open.rows.isEmpty()) {
-				fences.forEach(open::keepLockOf);
+	@Override
+	public void join(List<Hold> fences) {
+		if (!this.database.isSuspended()) {
+			boolean current = OpenTransaction.find() == this.transaction;
+			enter(fences, current);
+			if (!current && !this.rows.isEmpty()) {
+				fences.forEach(this::keepLockOf);
 			}
 		}
 	}
@@ -114,7 +111,7 @@ final class FencedTransaction {
 		CallerHolds.acquired()
 			.stream()
 			.filter((lock) -> lock.token() == fence.token() && lock.name().equals(fence.name()))
-			.forEach(this.kept::add);
+			.forEach(this.transaction::keep);
 	}
 
 	/**
@@ -123,7 +120,7 @@ final class FencedTransaction {
 	 */
 	static List<Rows> fencedBy(Hold fence) {
 		List<Rows> found = new ArrayList<>(0);
-		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
+		for (FencedTransaction open : open()) {
 			if (open.rows.contains(row(fence)) || Stream.of(open.borrowed.keySet(), open.deferred.keySet())
 				.flatMap(Set::stream)
 				.anyMatch((other) -> row(other).equals(row(fence)))) {
@@ -133,12 +130,8 @@ final class FencedTransaction {
 		return found;
 	}
 
-	KeptLocks kept() {
-		return this.kept;
-	}
-
 	static void beforeStatement(Object routing) {
-		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
+		for (FencedTransaction open : open()) {
 			if (open.database.routing() == routing && !open.database.isSuspended()) {
 				open.connect();
 				return;
@@ -246,7 +239,7 @@ final class FencedTransaction {
 	// REQUIRES_NEW, or a second pool of the same database, would wait forever for a row
 	// that its own thread has locked.
 	private boolean borrow(Hold fence) {
-		for (FencedTransaction open = this.outer; open != null; open = open.outer) {
+		for (FencedTransaction open : this.outer) {
 			if (open.rows.contains(row(fence)) && sharesTableWith(open) && open.stillLocks(fence)) {
 				this.borrowed.put(fence, open);
 				return true;
@@ -306,7 +299,8 @@ final class FencedTransaction {
 		return List.of(fence.kind(), fence.name());
 	}
 
-	void beforeCommit() {
+	@Override
+	public void beforeCommit() {
 		// JPA may send its first statement only during the commit.
 		connect();
 		if (this.failure != null) {
@@ -327,26 +321,12 @@ final class FencedTransaction {
 		this.enclosing.forEach(StaleTokenException::requireHeld);
 	}
 
-	void end() {
-		if (innermost.get() != this) {
-			return;
-		}
-		if (this.outer != null) {
-			innermost.set(this.outer);
-		}
-		else {
-			innermost.remove();
-		}
-	}
-
 	/**
 	 * The rows of the fences, as one transaction reaches them.
 	 */
 	interface Rows {
 
 		Object source();
-
-		Object status();
 
 		/**
 		 * Returns what reports the statements of the transaction, if the first of them
@@ -398,11 +378,6 @@ final class FencedTransaction {
 		 * fences.
 		 */
 		void show(List<Hold> fences);
-
-		/**
-		 * Returns whether the transaction checks at its commit a fence that joins now.
-		 */
-		boolean checksJoined();
 
 		/**
 		 * Returns whether it is enough to lock the row of a fence at the commit.

@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
-import io.github.atomixspring.internal.spring.work.TransactionLocks;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -37,11 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -54,44 +50,27 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param foreignTokens recognizes the tokens of other clusters, or null
  */
 record TransactionFencing(FenceTable table, WorkTransactions transactions, boolean mayUseJpa,
-		@Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
+		@Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens) implements WorkTransactions.Participant {
 
 	private static final Log logger = LogFactory.getLog(TransactionFencing.class);
 
 	@Override
-	public void beforeBegin(TransactionExecution execution) {
+	public void beforeBegin(OpenTransaction transaction) {
 		// Before the transaction takes what may be the last connection of the pool.
-		if (!execution.isReadOnly()) {
+		if (!transaction.status().isReadOnly()) {
 			CallerHolds.bound().stream().filter((fence) -> fence.is(Hold.ELECTION)).forEach(this.table.terms()::store);
 		}
 	}
 
-	/**
-	 * Lets the rows be taken before the application's listeners if their reads could
-	 * begin a snapshot. Everything else comes after them, since they may set a tenant.
-	 */
-	void precedeOtherListeners(AbstractPlatformTransactionManager manager) {
-		List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
-		if (listeners.get(0) != this.transactions) {
-			listeners.add(0, new TransactionExecutionListener() {
-
-				@Override
-				public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-					if (failure == null && execution.isNewTransaction() && !execution.isReadOnly()) {
-						beginEarly((DefaultTransactionStatus) execution);
-					}
-				}
-
-			});
-			manager.setTransactionExecutionListeners(listeners);
-		}
-	}
-
-	private void beginEarly(DefaultTransactionStatus status) {
+	// The rows come before the application's listeners if their reads could begin a
+	// snapshot. Everything else comes after them, since they may set a tenant.
+	@Override
+	public void beforeOtherListeners(OpenTransaction transaction) {
 		List<Hold> fences = CallerHolds.boundWith(this.transactions.manualLocks());
 		try {
-			if (!fences.isEmpty() && snapshot() != null) {
-				open(status, fences).begin();
+			if (!transaction.status().isReadOnly() && !fences.isEmpty() && snapshot() != null
+					&& transaction.part(FencedTransaction.class) == null) {
+				attach(transaction, fences).begin();
 			}
 		}
 		catch (RuntimeException ex) {
@@ -100,14 +79,14 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 	}
 
 	@Override
-	public void afterBegin(DefaultTransactionStatus status) {
-		if (status.isReadOnly()) {
+	public void afterBegin(OpenTransaction open) {
+		if (open.status().isReadOnly()) {
 			return;
 		}
 		List<Hold> manualLocks = this.transactions.manualLocks();
 		List<Hold> fences = CallerHolds.boundWith(manualLocks);
-		FencedTransaction early = FencedTransaction.find(status);
-		FencedTransaction transaction = (early != null) ? early : open(status, fences);
+		FencedTransaction early = open.part(FencedTransaction.class);
+		FencedTransaction transaction = (early != null) ? early : attach(open, fences);
 		// A manager of plain JDBC may share the connection of an outer JPA transaction.
 		InnoDbSnapshot snapshot = (early == null && !fences.isEmpty() && this.mayUseJpa
 				&& LockedEntities.mayHaveEntitiesInTransaction()) ? snapshot() : null;
@@ -115,9 +94,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		// The database counts from its last statement, after which this thread may stall.
 		long begun = Schedulers.fallback().nanoTime();
 		transaction.begin();
-		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder) {
-			CheckedTransactions.begunEarly(status,
-					new EarlyBegin(fences.getLast(), holder.getConnection(), this.mayUseJpa, begun));
+		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder && open.part(CommitCheck.class) instanceof CommitCheck check) {
+			check.begunEarly(new EarlyBegin(fences.getLast(), holder.getConnection(), this.mayUseJpa, begun));
 		}
 		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(manualLocks);
 		if (snapshot == null || !empty || !transaction.hasRows()) {
@@ -131,11 +109,9 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 	}
 
-	private FencedTransaction open(DefaultTransactionStatus status, List<Hold> fences) {
-		FencedTransaction transaction = FencedTransaction.open(fences,
-				new JdbcRows(this.table, this.routing, this.foreignTokens, status, resource(), this.table.newMarks()));
-		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
-		return transaction;
+	private FencedTransaction attach(OpenTransaction transaction, List<Hold> fences) {
+		return transaction.attach(new FencedTransaction(transaction, fences, new JdbcRows(this.table, this.routing,
+				this.foreignTokens, transaction.status(), resource(), this.table.newMarks())));
 	}
 
 	private @Nullable Object resource() {
@@ -247,11 +223,6 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			}
 		}
 
-		@Override
-		public boolean checksJoined() {
-			return CheckedTransactions.checksJoined(this.status);
-		}
-
 		// H2 has no shared locks. A successor commits its term before it reads, so a
 		// former leader either has committed by then, or finds that term.
 		@Override
@@ -289,26 +260,6 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public void handOver() {
 			this.marks.setSeesTable(false);
-		}
-
-	}
-
-	private record Completion(FencedTransaction transaction) implements TransactionSynchronization {
-
-		@Override
-		public void beforeCommit(boolean readOnly) {
-			this.transaction.beforeCommit();
-		}
-
-		@Override
-		public void beforeCompletion() {
-			this.transaction.end();
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			this.transaction.end();
-			new TransactionLocks(this.transaction.kept()).afterCompletion(status);
 		}
 
 	}

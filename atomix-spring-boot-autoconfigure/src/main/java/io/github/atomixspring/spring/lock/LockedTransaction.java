@@ -18,30 +18,30 @@ package io.github.atomixspring.spring.lock;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.spring.work.KeptLocks;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Outcome;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
-import io.github.atomixspring.internal.spring.work.TransactionLocks;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.lock.LockQueue.Waiter;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The locks that were acquired inside a transaction of the calling thread. It keeps them
  * until it has ended, and is not committed if one of them was lost. Only used where
  * spring-tx is on the class path.
  */
-final class LockedTransaction implements TransactionSynchronization {
+final class LockedTransaction implements Part {
 
-	private final KeptLocks kept = TransactionLocks.register();
+	private final OpenTransaction transaction;
 
 	/** What the thread has acquired. */
 	private final Map<Key, Hold> locks = new ConcurrentHashMap<>();
@@ -51,9 +51,8 @@ final class LockedTransaction implements TransactionSynchronization {
 
 	private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
-	private volatile boolean ended;
-
-	private LockedTransaction() {
+	private LockedTransaction(OpenTransaction transaction) {
+		this.transaction = transaction;
 	}
 
 	/**
@@ -61,19 +60,16 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * without a resource has no writes that wait for its commit, and so keeps no locks.
 	 */
 	static @Nullable LockedTransaction current() {
-		if (!TransactionSynchronizationManager.isActualTransactionActive()
-				|| !TransactionSynchronizationManager.isSynchronizationActive()
-				|| ResourcelessTransactions.isCurrent()) {
+		if (!OpenTransaction.isActive() || ResourcelessTransactions.isCurrent()) {
 			return null;
 		}
-		for (TransactionSynchronization present : TransactionSynchronizationManager.getSynchronizations()) {
-			if (present instanceof LockedTransaction transaction) {
-				return (transaction.ended) ? null : transaction;
-			}
-		}
-		LockedTransaction transaction = new LockedTransaction();
-		TransactionSynchronizationManager.registerSynchronization(transaction);
-		return transaction;
+		OpenTransaction open = OpenTransaction.current();
+		return Objects.requireNonNullElseGet(open.part(LockedTransaction.class), () -> open.attach(new LockedTransaction(open)));
+	}
+
+	@Override
+	public Stage stage() {
+		return Stage.LOCKS;
 	}
 
 	/**
@@ -91,7 +87,7 @@ final class LockedTransaction implements TransactionSynchronization {
 		for (Hold lock : acquired) {
 			if (lock.belongsToThread()) {
 				this.locks.putIfAbsent(Key.of(lock), lock);
-				this.kept.add(lock);
+				this.transaction.keep(lock);
 			}
 		}
 	}
@@ -130,7 +126,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	@Override
-	public void beforeCommit(boolean readOnly) {
+	public void beforeCommit() {
 		this.locks.values().forEach(LockedTransaction::ensureHeld);
 		this.turns.values().forEach(TransactionScopedLock::ensureHeld);
 	}
@@ -147,10 +143,9 @@ final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	@Override
-	public void afterCompletion(int status) {
-		this.ended = true;
+	public void ended(Outcome outcome) {
 		this.waiters.forEach(Waiter::close);
-		TransactionScopedLock.endAll(this.turns.values(), status != STATUS_ROLLED_BACK);
+		TransactionScopedLock.endAll(this.turns.values(), outcome != Outcome.ROLLED_BACK);
 	}
 
 	private record Key(@Nullable NodeFencing node, String name) {

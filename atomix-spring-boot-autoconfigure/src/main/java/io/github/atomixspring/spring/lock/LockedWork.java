@@ -24,8 +24,8 @@ import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.fencing.OpenTransactions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,12 +57,12 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, Boo
 		// These two steps come before the refresh, because they wait for a former holder
 		// that is still committing.
 		if (joins && this.fenced) {
-			OpenTransactions.join(locks);
+			OpenTransaction.join(locks);
 		}
 		if (this.fenced && entry != Entry.REENTERED) {
 			FormerHolders.await(locks, this.beginsTransaction);
 		}
-		Registration work = this.entities.refresh(entry, this.arguments, this.separate);
+		Registration work = this.entities.refresh(entry, this.arguments, this.separate, () -> OpenTransaction.failure());
 		// Only now, since the next call would reenter a kept lock, and skip these steps.
 		if (transaction != null) {
 			transaction.keep(locks);

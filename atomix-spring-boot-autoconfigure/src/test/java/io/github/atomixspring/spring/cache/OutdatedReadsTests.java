@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.work.AfterCommit;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.OneMember;
 import jakarta.persistence.Entity;
@@ -342,7 +343,7 @@ class OutdatedReadsTests {
 		try (CachingInstance one = start(cluster.node(), kind, Unit.class, JpaTransactions.class)) {
 			one.prices().put("tea", () -> transaction(one).execute((status) -> {
 				one.prices().evict("tea");
-				AfterCommit.defer(one.prices()::clear);
+				OpenTransaction.defer(Stage.CACHES, one.prices()::clear);
 				return 1;
 			}));
 			assertThat(one.cached("tea")).isOne();

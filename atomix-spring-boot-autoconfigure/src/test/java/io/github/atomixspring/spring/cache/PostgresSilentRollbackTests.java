@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.spring.work.AfterCommit;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.internal.spring.work.SilentRollbacks;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskInfo;
@@ -92,7 +93,7 @@ class PostgresSilentRollbackTests {
 				Supplier<Integer> work = () -> transaction.execute((status) -> {
 					one.prices().put("inner put", () -> 1);
 					one.prices().get("inner load", () -> 1);
-					AfterCommit.defer(() -> deferred.set(true));
+					OpenTransaction.defer(Stage.CACHES, () -> deferred.set(true));
 					new TransactionAwareCacheDecorator(one.cache()).put("held back", 1);
 					JdbcTemplate jdbc = new JdbcTemplate(database);
 					jdbc.execute("SAVEPOINT attempt");

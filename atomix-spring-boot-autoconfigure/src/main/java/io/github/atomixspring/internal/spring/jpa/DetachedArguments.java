@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.primitive.Registration;
@@ -48,7 +50,7 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 	 * @param beans has the persistence units
 	 * @return what the same thread closes when the call has ended
 	 */
-	static Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans) {
+	static Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans, Supplier<@Nullable BooleanSupplier> transaction) {
 		Set<Object> entities = EntityArguments.findUnmanaged(arguments);
 		if (!entities.isEmpty()) {
 			for (EntityManagerFactory unit : beans.getBeanProvider(EntityManagerFactory.class)) {
@@ -61,12 +63,8 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 			}
 		}
 		DetachedArguments outer = current();
-		KnownRows rows = (outer != null) ? outer.rows : new KnownRows();
-		Registration binding = CallerHolds.bindView(new DetachedArguments(user, entities, outer, rows));
-		return (outer != null) ? binding : () -> {
-			binding.close();
-			rows.clear();
-		};
+		KnownRows rows = (outer != null) ? outer.rows : new KnownRows(transaction);
+		return CallerHolds.bindView(new DetachedArguments(user, entities, outer, rows));
 	}
 
 	static @Nullable DetachedArguments current() {

@@ -16,10 +16,10 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of entities as one thread has last read or written them, during the call of an
@@ -30,7 +30,12 @@ final class KnownRows {
 
 	private final WeakNotes<Row> rows = new WeakNotes<>(Integer.MAX_VALUE);
 
-	private @Nullable Outcome transaction;
+	/** After a rollback, the application may save the same entity again. */
+	private final Supplier<@Nullable BooleanSupplier> transaction;
+
+	KnownRows(Supplier<@Nullable BooleanSupplier> transaction) {
+		this.transaction = transaction;
+	}
 
 	void read(Object entity, @Nullable Object[] state) {
 		add(entity, new Row(state));
@@ -38,13 +43,10 @@ final class KnownRows {
 
 	void written(Object entity, @Nullable Object[] state) {
 		Row row = rowOf(entity);
-		if (this.transaction == null && TransactionSynchronizationManager.isSynchronizationActive()) {
-			this.transaction = new Outcome();
-			TransactionSynchronizationManager.registerSynchronization(this.transaction);
-		}
-		if (row.writer != this.transaction) {
+		BooleanSupplier writer = this.transaction.get();
+		if (row.writer != writer) {
 			row.former = row.state();
-			row.writer = this.transaction;
+			row.writer = writer;
 		}
 		row.latest = state;
 	}
@@ -67,13 +69,6 @@ final class KnownRows {
 		return (row != null) ? row.state() : null;
 	}
 
-	/**
-	 * Frees the memory, since a transaction of the caller may still refer to this object.
-	 */
-	void clear() {
-		this.rows.clear();
-	}
-
 	private Row rowOf(Object entity) {
 		Row row = this.rows.get(entity);
 		return (row != null) ? row : add(entity, new Row(null));
@@ -91,40 +86,15 @@ final class KnownRows {
 		/** The state before the first write of the writer. */
 		private @Nullable Object @Nullable [] former;
 
-		private @Nullable Outcome writer;
+		/** Tells whether the transaction that has written it has failed. */
+		private @Nullable BooleanSupplier writer;
 
 		Row(@Nullable Object @Nullable [] state) {
 			this.latest = state;
 		}
 
 		@Nullable Object @Nullable [] state() {
-			return (this.writer != null && this.writer.rolledBack) ? this.former : this.latest;
-		}
-
-	}
-
-	/**
-	 * How a transaction has ended. After a rollback, the application may save the same
-	 * entity again.
-	 */
-	private final class Outcome implements TransactionSynchronization {
-
-		private boolean rolledBack;
-
-		@Override
-		public void suspend() {
-			KnownRows.this.transaction = null;
-		}
-
-		@Override
-		public void resume() {
-			KnownRows.this.transaction = this;
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			this.rolledBack = status != STATUS_COMMITTED;
-			KnownRows.this.transaction = null;
+			return (this.writer != null && this.writer.getAsBoolean()) ? this.former : this.latest;
 		}
 
 	}

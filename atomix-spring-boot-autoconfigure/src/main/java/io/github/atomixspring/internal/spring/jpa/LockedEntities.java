@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
@@ -142,9 +143,11 @@ public final class LockedEntities {
 	 * @param entry how the lock relates to those that the thread held before
 	 * @param arguments the arguments of the work
 	 * @param separate whether the work suspends the transaction of its caller
+	 * @param transaction gives what tells whether the thread's present transaction has
+	 * failed, or null if it has none
 	 * @return what the same thread closes when the work has ended
 	 */
-	public Registration refresh(Entry entry, @Nullable Object[] arguments, boolean separate) {
+	public Registration refresh(Entry entry, @Nullable Object[] arguments, boolean separate, Supplier<@Nullable BooleanSupplier> transaction) {
 		if (!this.enabled) {
 			return () -> {
 			};
@@ -161,7 +164,7 @@ public final class LockedEntities {
 				: new Scope(this.warnings, entry == Entry.REENTERED, new HashSet<>());
 		// What was loaded under the same lock outside of a locked method is not on
 		// record.
-		Registration detached = guard((own.inherited()) ? new Object[0] : arguments);
+		Registration detached = guard((own.inherited()) ? new Object[0] : arguments, transaction);
 		Registration scope = CallerHolds.bindView(own);
 		return () -> {
 			try (detached) {
@@ -170,7 +173,7 @@ public final class LockedEntities {
 		};
 	}
 
-	private @Nullable Registration guard(@Nullable Object[] arguments) {
+	private @Nullable Registration guard(@Nullable Object[] arguments, Supplier<@Nullable BooleanSupplier> transaction) {
 		BeanFactory beans = this.units;
 		if (beans == null || !Libraries.HIBERNATE) {
 			return null;
@@ -180,7 +183,7 @@ public final class LockedEntities {
 			expectLocks();
 			this.listens = true;
 		}
-		return DetachedArguments.guard(this.user, arguments, beans);
+		return DetachedArguments.guard(this.user, arguments, beans, transaction);
 	}
 
 	/**

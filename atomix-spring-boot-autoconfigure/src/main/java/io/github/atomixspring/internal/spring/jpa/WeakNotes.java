@@ -73,11 +73,6 @@ final class WeakNotes<V> {
 		index().remove(new Note<V>(key, null));
 	}
 
-	void clear() {
-		this.recent.clear();
-		this.index.clear();
-	}
-
 	private Map<Note<V>, Note<V>> index() {
 		for (Note<V> note : this.recent) {
 			if (!note.isGone()) {

@@ -30,9 +30,8 @@ import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Libraries;
-import io.github.atomixspring.internal.spring.work.AfterCommit;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.internal.spring.work.ResourcelessTransactions;
-import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
@@ -148,13 +147,13 @@ public final class AfterCommitCalls implements CallerTransaction {
 		if (delivery == null) {
 			return null;
 		}
-		CompletableFuture<?> outcome = ThreadTransaction.current().calls().add(keyOf(call), call, delivery);
+		CompletableFuture<?> outcome = TransactionCalls.current().calls().add(keyOf(call), call, delivery);
 		// A caller that has not asked for this may wait for the future before it commits.
 		return requested ? outcome : CompletableFuture.completedFuture(null);
 	}
 
 	private static boolean isInThreadTransaction() {
-		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive();
+		return Libraries.TRANSACTIONS && OpenTransaction.isActive();
 	}
 
 	/**
@@ -163,7 +162,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 * for.
 	 */
 	private static boolean waitsForCommit(boolean requested) {
-		return !ThreadTransaction.isReadOnly() && (requested || !ResourcelessTransactions.isCurrent());
+		return !TransactionCalls.isReadOnly() && (requested || !ResourcelessTransactions.isCurrent());
 	}
 
 	// Spring only logs the failure of a @TransactionalEventListener, so a call that the
@@ -176,14 +175,14 @@ public final class AfterCommitCalls implements CallerTransaction {
 		}
 		boolean written = current.writeAndCommit(call);
 		if (written && call.key() != null) {
-			ThreadTransaction.drop(keyOf(call));
+			TransactionCalls.drop(keyOf(call));
 		}
 		return written;
 	}
 
 	private @Nullable Outbox outboxAfterCompletion() {
 		Outbox current = (this.outboxes != null) ? this.outboxes.current() : null;
-		return (current != null && current.isAfterCommit() && !ThreadTransaction.isReadOnly()) ? current : null;
+		return (current != null && current.isAfterCommit() && !TransactionCalls.isReadOnly()) ? current : null;
 	}
 
 	private @Nullable CompletableFuture<?> deferReactive(OutboxCall call, boolean requested,
@@ -214,7 +213,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 			return false;
 		}
 		if (isInThreadTransaction()) {
-			return waitsForCommit(false) && !WorkTransactions.hasEnded();
+			return waitsForCommit(false) && !OpenTransaction.hasEnded();
 		}
 		ReactiveTransaction transaction = writingReactiveTransaction();
 		return transaction != null && !transaction.hasCommitted();
@@ -241,7 +240,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 		}
 		LockHandle lock = claims.claim(queue, key, taken);
 		if (lock != null) {
-			ThreadTransaction.current().keep(claimed, lock);
+			TransactionCalls.current().keep(claimed, lock);
 		}
 		return lock != null;
 	}
@@ -263,7 +262,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	}
 
 	private boolean isCanceledByThread(OutboxCall task) {
-		return isInThreadTransaction() && ThreadTransaction.current().calls().cancelsAllOf(this, task);
+		return isInThreadTransaction() && TransactionCalls.current().calls().cancelsAllOf(this, task);
 	}
 
 	@Override
@@ -276,7 +275,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	@Override
 	public boolean isTakenByThread(String queue, String key) {
 		PendingCalls.Key claimed = new PendingCalls.Key(this, queue, key);
-		ThreadTransaction owner = (Libraries.TRANSACTIONS) ? ThreadTransaction.withClaim(claimed) : null;
+		TransactionCalls owner = (Libraries.TRANSACTIONS) ? TransactionCalls.withClaim(claimed) : null;
 		return owner != null && Boolean.TRUE.equals(owner.calls().adds(claimed));
 	}
 
@@ -286,7 +285,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 */
 	private @Nullable KeyClaims claimsFor(PendingCalls.Key key) {
 		Outbox outbox = (this.outboxes != null) ? this.outboxes.obtain() : null;
-		return (outbox != null && ThreadTransaction.withClaim(key) == null) ? outbox.keyClaims() : null;
+		return (outbox != null && TransactionCalls.withClaim(key) == null) ? outbox.keyClaims() : null;
 	}
 
 	/**
@@ -296,7 +295,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 */
 	public @Nullable Boolean isAddedByWaitingCall(String destination, String key) {
 		Boolean own = isInThreadTransaction()
-				? ThreadTransaction.current().calls().adds(new PendingCalls.Key(this, destination, key)) : null;
+				? TransactionCalls.current().calls().adds(new PendingCalls.Key(this, destination, key)) : null;
 		Outbox outbox = (own == null && this.outboxes != null) ? this.outboxes.obtain() : null;
 		return (outbox != null) ? outbox.lastRow(destination, key)
 			.map((row) -> row.call() != null && !row.call().cancels() && !isCanceledByThread(row.call()))
@@ -312,10 +311,10 @@ public final class AfterCommitCalls implements CallerTransaction {
 			}
 			// A connection that is only bound for reuse may never commit.
 			return this.outboxes.require()
-				.write(call, ThreadTransaction.current().isForeign() || ResourcelessTransactions.isCurrent());
+				.write(call, TransactionCalls.current().isForeign() || ResourcelessTransactions.isCurrent());
 		}
 		catch (NoRowException ex) {
-			return withoutRow(call, requested, ex, WorkTransactions.hasEnded(), send);
+			return withoutRow(call, requested, ex, OpenTransaction.hasEnded(), send);
 		}
 	}
 
@@ -360,7 +359,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	public boolean drop(String destination, String key) {
 		PendingCalls.Key dropped = new PendingCalls.Key(this, destination, key);
 		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
-		return (Libraries.TRANSACTIONS && ThreadTransaction.drop(dropped)) || reactive;
+		return (Libraries.TRANSACTIONS && TransactionCalls.drop(dropped)) || reactive;
 	}
 
 	@Override

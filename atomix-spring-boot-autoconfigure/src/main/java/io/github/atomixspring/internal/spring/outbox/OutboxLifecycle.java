@@ -103,7 +103,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 			current.checkTable();
 			if (!this.managersMarked) {
 				this.managersMarked = true;
-				ForeignTransactions.mark(this.beans, current.dataSource());
+				TransactionCalls.markForeignOnes(this.beans, current.dataSource());
 			}
 		}
 		this.running = true;

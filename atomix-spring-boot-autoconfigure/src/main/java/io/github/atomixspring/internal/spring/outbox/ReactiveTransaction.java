@@ -28,7 +28,7 @@ import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 
 /**
- * Ties calls to a reactive transaction, as {@link ThreadTransaction} does for that of a
+ * Ties calls to a reactive transaction, as {@link TransactionCalls} does for that of a
  * thread. The innermost transaction is a resource of Spring's context, which is also the
  * lock, because parallel operators share it.
  */

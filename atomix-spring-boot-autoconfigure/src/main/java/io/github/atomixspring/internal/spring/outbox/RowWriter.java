@@ -32,7 +32,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.jdbc.ManagedDataSource;
-import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -95,7 +95,7 @@ final class RowWriter {
 	 * calling thread still has its connection.
 	 */
 	static boolean isCommitting(DataSource dataSource) {
-		return WorkTransactions.committingManager().map(ManagedDataSource::of).orElse(null) == dataSource;
+		return OpenTransaction.committingManager().map(ManagedDataSource::of).orElse(null) == dataSource;
 	}
 
 	/**

@@ -26,6 +26,9 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Outcome;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -37,7 +40,7 @@ import org.apache.commons.logging.LogFactory;
  * Locks of a thread that stay granted although that thread unlocks them, and that are
  * then released all at once.
  */
-public final class KeptLocks {
+public final class KeptLocks implements Part {
 
 	private static final Log logger = LogFactory.getLog(KeptLocks.class);
 
@@ -66,6 +69,20 @@ public final class KeptLocks {
 				failures.accept(ex);
 			}
 		}
+	}
+
+	@Override
+	public Stage stage() {
+		return Stage.LOCKS;
+	}
+
+	@Override
+	public void ended(Outcome outcome) {
+		release((failure) -> {
+			if (outcome != Outcome.ROLLED_BACK || !(failure instanceof LockLostException)) {
+				warnOfLoss(failure);
+			}
+		});
 	}
 
 	private synchronized List<CompletableFuture<Void>> beginRelease() {

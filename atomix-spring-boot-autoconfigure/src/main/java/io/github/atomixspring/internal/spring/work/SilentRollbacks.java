@@ -33,10 +33,8 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
-import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.CollectionUtils;
 
 /**
  * Knows the true outcome of a commit. After a failed statement, PostgreSQL answers the
@@ -100,9 +98,8 @@ public final class SilentRollbacks {
 		static boolean hasFailed() {
 			Collection<Object> bound = TransactionSynchronizationManager.getResourceMap().values();
 			// An outer transaction on another database has its own outcome.
-			if (CollectionUtils.lastElement(WorkThread.transactions()) instanceof OpenTransaction open
-					&& open.execution() instanceof DefaultTransactionStatus status
-					&& status.getTransaction() instanceof JdbcTransactionObjectSupport own && own.hasConnectionHolder()
+			if (WorkThread.innermost() instanceof OpenTransaction open
+					&& open.status().getTransaction() instanceof JdbcTransactionObjectSupport own && own.hasConnectionHolder()
 					&& bound.contains(own.getConnectionHolder())) {
 				return hasFailed(own.getConnectionHolder());
 			}

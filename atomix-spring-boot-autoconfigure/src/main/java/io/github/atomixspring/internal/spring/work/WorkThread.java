@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.CollectionUtils;
 
 /**
  * The scopes and the open transactions of one thread, for as long as it has any. This is
@@ -45,7 +46,10 @@ final class WorkThread {
 	/** Puts the begin and the commit of a transaction before or after an interrupt. */
 	private final Object lock = new Object();
 
-	private final List<OpenTransaction> transactions = new ArrayList<>(2);
+	/** Is replaced under the lock, and read without it. */
+	private volatile List<OpenTransaction> records = List.of();
+
+	private @Nullable OpenTransaction beginning;
 
 	private @Nullable Reason interruptedFor;
 
@@ -80,14 +84,35 @@ final class WorkThread {
 	 * Returns the transactions of the calling thread, also suspended ones, the outermost
 	 * first.
 	 */
-	static List<OpenTransaction> transactions() {
+	static List<OpenTransaction> records() {
 		WorkThread known = current.get();
-		if (known == null) {
-			return List.of();
+		return (known != null) ? known.records : List.of();
+	}
+
+	/**
+	 * Returns those of them that a manager with our listener has begun.
+	 */
+	static List<OpenTransaction> transactions() {
+		return managed(records());
+	}
+
+	private static List<OpenTransaction> managed(List<OpenTransaction> records) {
+		List<OpenTransaction> managed = new ArrayList<>(records.size());
+		for (OpenTransaction record : records) {
+			if (record.isManaged()) {
+				managed.add(record);
+			}
 		}
-		synchronized (known.lock) {
-			return List.copyOf(known.transactions);
-		}
+		return managed;
+	}
+
+	static @Nullable OpenTransaction innermost() {
+		return CollectionUtils.lastElement(transactions());
+	}
+
+	static @Nullable OpenTransaction beginning() {
+		WorkThread known = current.get();
+		return (known != null) ? known.beginning : null;
 	}
 
 	static boolean isInTransaction() {
@@ -108,11 +133,34 @@ final class WorkThread {
 		return binding;
 	}
 
-	void begun(OpenTransaction transaction) {
+	/**
+	 * Notes the transaction that a manager is about to begin, or that there is none.
+	 */
+	void setBeginning(@Nullable OpenTransaction transaction) {
+		this.beginning = transaction;
+		releaseIfIdle();
+	}
+
+	/**
+	 * Adds a transaction.
+	 * @return false if it is there already
+	 */
+	boolean push(OpenTransaction transaction) {
 		synchronized (this.lock) {
-			// Another thread may have ended one, as JTA does after its timeout.
-			this.transactions.removeIf(OpenTransaction::isCompleted);
-			this.transactions.add(transaction);
+			if (this.records.contains(transaction)) {
+				return false;
+			}
+			List<OpenTransaction> next = new ArrayList<>(this.records);
+			next.removeIf(OpenTransaction::isOver);
+			next.add(transaction);
+			this.records = next;
+			return true;
+		}
+	}
+
+	void begun(OpenTransaction transaction, List<ConnectionWatchdog> watchdogs) {
+		synchronized (this.lock) {
+			transaction.manage(watchdogs);
 			if (this.interruptedFor != null && this.thread.isInterrupted()) {
 				transaction.begunBeforeTheInterruptWasSeen(this.interruptedFor);
 			}
@@ -128,7 +176,7 @@ final class WorkThread {
 
 	void ended(OpenTransaction transaction, boolean committed) {
 		if (transaction.end(committed) && this.thread == Thread.currentThread()) {
-			boolean readOnly = transaction.execution().isReadOnly();
+			boolean readOnly = transaction.status().isReadOnly();
 			scopes().forEach(committed ? (scope) -> scope.transactionCommitted(readOnly)
 					: WorkScope::transactionBegunOrRolledBack);
 		}
@@ -139,14 +187,20 @@ final class WorkThread {
 	 */
 	void completed(OpenTransaction transaction, boolean committed) {
 		ended(transaction, committed);
+		forget(transaction);
+	}
+
+	void forget(OpenTransaction transaction) {
 		synchronized (this.lock) {
-			this.transactions.remove(transaction);
+			List<OpenTransaction> next = new ArrayList<>(this.records);
+			next.remove(transaction);
+			this.records = next;
 		}
 		releaseIfIdle();
 	}
 
 	private void releaseIfIdle() {
-		if (this.bindings.isEmpty() && this.transactions.isEmpty()) {
+		if (current.get() == this && this.bindings.isEmpty() && this.records.isEmpty() && this.beginning == null) {
 			current.remove();
 		}
 	}
@@ -171,7 +225,7 @@ final class WorkThread {
 
 		private List<OpenTransaction> open() {
 			synchronized (WorkThread.this.lock) {
-				return this.closed ? List.of() : List.copyOf(WorkThread.this.transactions);
+				return this.closed ? List.of() : managed(WorkThread.this.records);
 			}
 		}
 

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
 import io.github.atomixspring.internal.spring.jpa.UnflushedChanges;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
 import io.github.atomixspring.internal.spring.work.WorkScope.Protection;
 import org.jspecify.annotations.Nullable;
 
@@ -40,21 +42,20 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
-import org.springframework.util.CollectionUtils;
 
 /**
- * The one listener that applies the rules of a {@link WorkScope} to the transactions of a
- * manager. It also follows those outside of any scope, since a caller's transaction can
- * be open when its thread is interrupted.
+ * Our one listener on a transaction manager. It creates the {@link OpenTransaction} of
+ * each transaction, lets the {@linkplain Participant participants} attach their parts, and
+ * applies the rules of a {@link WorkScope}. It also follows the transactions outside of
+ * any scope, since a caller's transaction can be open when its thread is interrupted.
  */
 public final class WorkTransactions implements TransactionExecutionListener {
 
 	private final AbstractPlatformTransactionManager manager;
 
-	private final Set<Fencing> fencing = new CopyOnWriteArraySet<>();
+	private final Set<Participant> participants = new CopyOnWriteArraySet<>();
 
 	private volatile Supplier<List<Hold>> manualLocks = List::of;
 
@@ -86,27 +87,19 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		return (target instanceof AbstractPlatformTransactionManager manager) ? manager : null;
 	}
 
-	/**
-	 * Returns the manager of the calling thread's innermost transaction, if its commit
-	 * has begun. That lasts until its callbacks have run.
-	 */
-	public static Optional<AbstractPlatformTransactionManager> committingManager() {
-		return Optional.ofNullable(CollectionUtils.lastElement(WorkThread.transactions()))
-			.filter((transaction) -> transaction.isCommitting() || transaction.isCommitted())
-			.map(OpenTransaction::manager);
+	public void add(Participant participant) {
+		this.participants.add(participant);
 	}
 
 	/**
-	 * Returns whether the calling thread's innermost transaction has committed or rolled
-	 * back, although Spring keeps it bound for its callbacks.
+	 * Lets the participants also hear of a begin before the application's listeners.
 	 */
-	public static boolean hasEnded() {
-		OpenTransaction innermost = CollectionUtils.lastElement(WorkThread.transactions());
-		return innermost != null && !innermost.isOpen();
-	}
-
-	public void add(Fencing step) {
-		this.fencing.add(step);
+	public void precedeOtherListeners() {
+		List<TransactionExecutionListener> listeners = new ArrayList<>(this.manager.getTransactionExecutionListeners());
+		if (listeners.getFirst() != this && !(listeners.getFirst() instanceof First)) {
+			listeners.addFirst(new First());
+			this.manager.setTransactionExecutionListeners(listeners);
+		}
 	}
 
 	public void fenceManualLocks(Supplier<List<Hold>> locks) {
@@ -121,42 +114,65 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	}
 
 	void probeRows() {
-		this.fencing.forEach(Fencing::probe);
+		this.participants.forEach(Participant::probe);
 	}
 
 	void addWaitsFor(List<Hold> holds, List<Runnable> waits) {
-		this.fencing.forEach((step) -> step.waitForFormerHolders(holds).ifPresent(waits::add));
+		this.participants.forEach((participant) -> participant.waitForFormerHolders(holds).ifPresent(waits::add));
 	}
 
 	@Override
 	public void beforeBegin(TransactionExecution execution) {
-		this.fencing.forEach((step) -> step.beforeBegin(execution));
+		if (execution.isNewTransaction()) {
+			OpenTransaction transaction = new OpenTransaction(this.manager, (DefaultTransactionStatus) execution);
+			transaction.thread().setBeginning(transaction);
+			try {
+				this.participants.forEach((participant) -> participant.beforeBegin(transaction));
+			}
+			catch (RuntimeException | Error ex) {
+				transaction.thread().setBeginning(null);
+				throw ex;
+			}
+		}
 	}
 
 	@Override
 	public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-		if (failure != null || !execution.isNewTransaction()) {
+		if (!execution.isNewTransaction()) {
+			return;
+		}
+		OpenTransaction transaction = (failure == null) ? enter(execution) : null;
+		WorkThread thread = WorkThread.current();
+		thread.setBeginning(null);
+		if (transaction == null) {
 			return;
 		}
 		List<WorkScope> scopes = WorkThread.scopes();
-		OpenTransaction transaction = new OpenTransaction(this.manager, execution,
-				(Libraries.JDBC && !(scopes.isEmpty() && CallerHolds.bound().isEmpty())) ? ConnectionWatchdog.ofCurrentThread() : List.of());
-		WorkThread thread = WorkThread.current();
-		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {
-			thread.begun(transaction);
-			if (status.isNewSynchronization()) {
-				TransactionSynchronizationManager.registerSynchronization(new End(thread, transaction));
+			thread.begun(transaction, (Libraries.JDBC && !(scopes.isEmpty() && CallerHolds.bound().isEmpty()))
+					? ConnectionWatchdog.ofCurrentThread() : List.of());
+			// The thread may unlock them before the commit.
+			if (TransactionSynchronizationManager.isSynchronizationActive()) {
+				CallerHolds.acquired().forEach((lock) -> OpenTransaction.current().keep(lock));
 			}
-			TransactionLocks.keepThoseOfTheThread();
 			CurrentRows.afterBegin(scopes.stream().anyMatch((scope) -> scope.has(Protection.CURRENT_ROWS)));
-			this.fencing.forEach((step) -> step.afterBegin(status));
+			this.participants.forEach((participant) -> participant.afterBegin(transaction));
 		}
 		catch (RuntimeException | Error ex) {
 			thread.completed(transaction, false);
-			rollBack(status, ex);
+			rollBack(transaction.status(), ex);
 			throw ex;
 		}
+	}
+
+	// Another listener may have run a transaction of its own since beforeBegin.
+	private OpenTransaction enter(TransactionExecution execution) {
+		OpenTransaction transaction = Stream.concat(Stream.ofNullable(WorkThread.beginning()), WorkThread.records().stream())
+			.filter((known) -> known.isOf(execution) && !known.callbacks().isCompleted())
+			.findFirst()
+			.orElseGet(() -> new OpenTransaction(this.manager, (DefaultTransactionStatus) execution));
+		transaction.enter(transaction.status().isNewSynchronization());
+		return transaction;
 	}
 
 	// If a listener throws, the manager leaves the new transaction open, but resumes the
@@ -178,11 +194,8 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	@Override
 	public void beforeCommit(TransactionExecution execution) {
 		find(execution).ifPresent((transaction) -> {
-			Check check = transaction.check();
-			if (check != null) {
-				beforeTheCommit(check::beforeCommit);
-			}
-			WorkThread.current().beforeCommit(transaction);
+			beforeTheCommit(() -> transaction.callbacks().forEach(Part::atCommit));
+			transaction.thread().beforeCommit(transaction);
 			Runnable lastWrite = transaction.lastWrite();
 			if (lastWrite != null) {
 				beforeTheCommit(() -> finish((TransactionStatus) execution, lastWrite));
@@ -221,19 +234,12 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		innermost().endWith(write);
 	}
 
-	/**
-	 * Lets a check decide whether the innermost transaction may commit.
-	 */
-	public void checkWith(Check check) {
-		innermost().checkWith(check);
-	}
-
 	public boolean hasLastWrite() {
 		return innermost().lastWrite() != null;
 	}
 
 	private static OpenTransaction innermost() {
-		return Objects.requireNonNull(CollectionUtils.lastElement(WorkThread.transactions()));
+		return Objects.requireNonNull(WorkThread.innermost());
 	}
 
 	@Override
@@ -248,17 +254,16 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	private static void completed(TransactionExecution execution, boolean committed, @Nullable Throwable failure) {
 		find(execution).ifPresent((transaction) -> {
-			WorkThread.current().completed(transaction, committed);
-			Check check = transaction.check();
-			if (check != null && !committed) {
-				check.afterFailure(failure);
+			transaction.thread().completed(transaction, committed);
+			if (!committed) {
+				transaction.callbacks().forEach((part) -> part.afterFailure(failure));
 			}
 		});
 	}
 
 	private static Optional<OpenTransaction> find(TransactionExecution execution) {
 		for (OpenTransaction open : WorkThread.transactions()) {
-			if (open.execution() == execution) {
+			if (open.isOf(execution)) {
 				return Optional.of(open);
 			}
 		}
@@ -274,7 +279,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		Assert.state(open.stream().allMatch((transaction) -> transaction.manager() == this.manager), () -> name
 				+ " runs in a transaction of another manager than that of its completion record. Name the manager in its @Transactional");
 		TransactionExecution given = (!open.isEmpty() && WorkThread.isInTransaction())
-				? open.get(open.size() - 1).execution() : null;
+				? open.getLast().status() : null;
 		DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
 		definition.setName(name);
 		TransactionStatus status = this.manager.getTransaction(definition);
@@ -300,15 +305,24 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	}
 
 	/**
-	 * What fencing adds to the begin of a transaction. If it throws, the transaction is
-	 * rolled back.
+	 * What takes part in all transactions of a manager.
 	 */
-	public interface Fencing {
+	public interface Participant {
 
-		default void beforeBegin(TransactionExecution execution) {
+		default void beforeBegin(OpenTransaction transaction) {
 		}
 
-		void afterBegin(DefaultTransactionStatus status);
+		/**
+		 * Is only called after {@link #precedeOtherListeners()}, and must not throw.
+		 */
+		default void beforeOtherListeners(OpenTransaction transaction) {
+		}
+
+		/**
+		 * Rolls the transaction back if it throws.
+		 */
+		default void afterBegin(OpenTransaction transaction) {
+		}
 
 		/**
 		 * Takes the rows that a transaction would need now, and frees them again.
@@ -326,44 +340,14 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	}
 
-	/**
-	 * What fencing adds to the end of a transaction.
-	 */
-	public interface Check {
-
-		/**
-		 * Runs after the application's callbacks. If it throws, the transaction is rolled
-		 * back.
-		 */
-		void beforeCommit();
-
-		/**
-		 * Runs if the transaction has not committed. The caller gets what it throws.
-		 * @param failure that of the commit or the rollback itself, or null
-		 */
-		void afterFailure(@Nullable Throwable failure);
-
-	}
-
-	/**
-	 * Ends a transaction before the application's own callbacks, which can take long. A
-	 * listener is only told after them.
-	 */
-	private record End(WorkThread thread, OpenTransaction transaction) implements TransactionSynchronization {
+	private final class First implements TransactionExecutionListener {
 
 		@Override
-		public int getOrder() {
-			return HIGHEST_PRECEDENCE;
-		}
-
-		@Override
-		public void afterCommit() {
-			this.thread.ended(this.transaction, true);
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			this.thread.ended(this.transaction, status == STATUS_COMMITTED);
+		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+			if (failure == null && execution.isNewTransaction()) {
+				OpenTransaction transaction = enter(execution);
+				WorkTransactions.this.participants.forEach((participant) -> participant.beforeOtherListeners(transaction));
+			}
 		}
 
 	}

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Cart;
 import io.github.atomixspring.internal.spring.jpa.NestedArgumentsTests.Line;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -375,7 +376,7 @@ class LoadedRowsTests {
 
 	private void locked(Runnable work) {
 		try (Registration hold = CallerHolds.bind(List.of(Hold.on(null, Hold.LOCK, "cart", ++this.token, () -> true)), null);
-				Registration call = this.locks.refresh(Entry.FIRST, new Object[0], false)) {
+				Registration call = this.locks.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure)) {
 			work.run();
 		}
 	}

@@ -26,6 +26,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.SessionTargetTests.Stock;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import jakarta.persistence.EntityManagerFactory;
@@ -120,7 +121,7 @@ class MariaDbLockWaitTests {
 			// An aspect sets the tenant only for the time of each method.
 			this.tenant = this.shared;
 			this.locked.beforeWait();
-			try (Registration lock = this.locked.refresh(Entry.FIRST, new Object[0], false)) {
+			try (Registration lock = this.locked.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure)) {
 				this.tenant = own;
 				sell(factory);
 			}

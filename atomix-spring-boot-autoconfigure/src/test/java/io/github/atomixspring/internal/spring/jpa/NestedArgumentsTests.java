@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.spring.jpa.Bank.Note;
 import io.github.atomixspring.internal.spring.jpa.Bank.NoteConverter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
@@ -119,7 +120,7 @@ class NestedArgumentsTests {
 				+ "VALUES (1, 0, 1, 'Aa', 'new', JSON '{\"gift\": 1}', 1, '2026-01-01 00:00:00Z')");
 		this.otherHolder.update("INSERT INTO line (id, amount, cart_id) VALUES (1, 0, 1)");
 		this.otherHolder.update("INSERT INTO cart_tags (cart_id, tags) VALUES (1, 'new')");
-		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure);
 	}
 
 	@AfterEach
@@ -152,7 +153,7 @@ class NestedArgumentsTests {
 		Cart cart = load(false);
 		this.outer.close();
 		this.otherHolder.update("UPDATE cart SET amount = 100");
-		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure);
 		assertThatRuntimeException().isThrownBy(() -> nested(grant, cart, () -> this.entities.merge(cart)))
 			.withMessageContainingAll("The method", "with the ID 1", "detached", "@Version");
 		assertThat(amount()).isEqualTo(100);
@@ -170,7 +171,7 @@ class NestedArgumentsTests {
 		// Without its lines, which the flush would refuse first.
 		Cart cart = this.entities.find(Cart.class, 1L);
 		this.outer.close();
-		this.outer = this.method.refresh(Entry.FIRST, new Object[] { cart }, false);
+		this.outer = this.method.refresh(Entry.FIRST, new Object[] { cart }, false, OpenTransaction::failure);
 		assertThatRuntimeException()
 			.isThrownBy(() -> nested(Entry.ADDITIONAL, new Line(), () -> this.entities.merge(cart)))
 			.withMessageContaining("Cart with the ID 1");
@@ -313,7 +314,7 @@ class NestedArgumentsTests {
 		EntityManager second = SharedEntityManagerCreator.createSharedEntityManager(this.secondFactory);
 		Cart cart = second.find(Cart.class, 1L);
 		Runnable save = () -> {
-			try (Registration call = this.method.refresh(Entry.ADDITIONAL, new Object[] { cart }, false)) {
+			try (Registration call = this.method.refresh(Entry.ADDITIONAL, new Object[] { cart }, false, OpenTransaction::failure)) {
 				new TransactionTemplate(new JpaTransactionManager(this.secondFactory))
 					.executeWithoutResult((status) -> second.merge(cart.deposit()));
 			}
@@ -358,7 +359,7 @@ class NestedArgumentsTests {
 	}
 
 	private void nested(Entry grant, Object argument, Runnable work) {
-		try (Registration call = this.method.refresh(grant, new Object[] { argument }, false)) {
+		try (Registration call = this.method.refresh(grant, new Object[] { argument }, false, OpenTransaction::failure)) {
 			this.transaction.executeWithoutResult((status) -> work.run());
 		}
 	}

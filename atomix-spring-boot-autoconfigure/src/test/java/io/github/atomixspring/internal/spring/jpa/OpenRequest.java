@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.jpa;
 import java.util.UUID;
 
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -52,7 +53,7 @@ public final class OpenRequest implements AutoCloseable {
 	}
 
 	void lock() {
-		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false).close();
+		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
 	}
 
 	public void save(Runnable change) {

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.spring.jpa.RareMappings.WithArray;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.WithDerivedId;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.WithEmbeddedId;
 import io.github.atomixspring.internal.spring.jpa.RareMappings.WithIdClass;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -132,7 +133,7 @@ class RareMappingsTests {
 	}
 
 	private static void refresh() {
-		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false).close();
+		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
 	}
 
 	private static void create(Sample sample, EntityManager manager) {

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import jakarta.persistence.Entity;
@@ -102,7 +103,7 @@ class SessionTargetTests {
 		// Another tenant uses the connection during the wait.
 		this.pool.getConnection().setSchema("b");
 		this.pool.getConnection().commit();
-		this.locked.refresh(Entry.FIRST, new Object[0], false).close();
+		this.locked.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
 		sell();
 		assertThat(List.of(sold("a"), sold("b"))).containsExactly(2, 0);
 	}
@@ -117,7 +118,7 @@ class SessionTargetTests {
 	void connectionThatIsReturnedForItsOtherTenantHasNoTransaction() throws SQLException {
 		this.locked.beforeWait();
 		this.tenant = "b";
-		this.locked.refresh(Entry.FIRST, new Object[0], false).close();
+		this.locked.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
 		assertThat(transactionInThePool()).isEqualTo(TransactionState.IDLE);
 	}
 

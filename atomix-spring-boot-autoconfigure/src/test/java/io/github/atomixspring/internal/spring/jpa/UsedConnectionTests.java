@@ -32,6 +32,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Entry;
 import io.github.atomixspring.internal.spring.jpa.SessionTargetTests.Stock;
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.lock.LockedBeanPostProcessor;
 import jakarta.persistence.EntityManager;
@@ -251,7 +252,7 @@ class UsedConnectionTests {
 	private static void waitAndRefresh() {
 		LockedEntities locked = new LockedEntities("The test", true);
 		locked.beforeWait();
-		locked.refresh(Entry.FIRST, new Object[0], false).close();
+		locked.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
 	}
 
 	static void assertRefused(ThrowingCallable lock, String remedy) {

@@ -16,51 +16,62 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.internal.spring.work.SilentRollbacks;
+import javax.sql.DataSource;
+
+import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Outcome;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Ties the calls that a thread has put off to its Spring transaction. Only used where
- * spring-tx is on the class path.
+ * The calls that a thread has put off until the commit of one transaction. Only used
+ * where spring-tx is on the class path.
  */
-final class ThreadTransaction implements TransactionSynchronization {
+final class TransactionCalls implements Part {
 
-	/** The innermost transaction with such calls, which may be suspended. */
-	private static final ThreadLocal<@Nullable ThreadTransaction> innermost = new ThreadLocal<>();
-
-	private final @Nullable ThreadTransaction outer;
+	private final OpenTransaction transaction;
 
 	private final PendingCalls calls = new PendingCalls();
 
-	private final Map<Object, Integer> savepoints = new IdentityHashMap<>();
-
 	private final Map<PendingCalls.Key, LockHandle> claims = new ConcurrentHashMap<>();
-
-	private boolean suspended;
 
 	private int committedCalls;
 
 	private boolean hasCommitted;
 
-	private boolean silentlyRolledBack;
-
 	private boolean foreign;
 
-	/** A JTA transaction can be completed by another thread. */
-	private volatile boolean completed;
+	private TransactionCalls(OpenTransaction transaction) {
+		this.transaction = transaction;
+	}
 
-	private ThreadTransaction(@Nullable ThreadTransaction outer) {
-		this.outer = outer;
+	/**
+	 * Has the transactions marked that do not cover the data source of the outbox. An
+	 * enclosing transaction may have bound its connection to the thread all the same, and
+	 * a row would then share the outcome of the wrong one.
+	 */
+	static void markForeignOnes(ListableBeanFactory beans, DataSource dataSource) {
+		if (beans.getBeanNamesForType(PlatformTransactionManager.class, false, false).length < 2) {
+			return;
+		}
+		for (Object bean : beans.getBeansOfType(PlatformTransactionManager.class, false, false).values()) {
+			if (WorkTransactions.managerOf(bean) instanceof AbstractPlatformTransactionManager manager) {
+				WorkTransactions.of(manager).add(new Foreign(dataSource));
+			}
+		}
 	}
 
 	static boolean isReadOnly() {
@@ -68,16 +79,14 @@ final class ThreadTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Returns the transaction of the calling thread, which must be active.
+	 * Returns those of the calling thread's transaction, which must be active.
 	 */
-	static ThreadTransaction current() {
-		ThreadTransaction current = innermost.get();
-		if (current == null || current.suspended || current.completed) {
-			current = new ThreadTransaction((current != null && current.completed) ? current.outer : current);
-			TransactionSynchronizationManager.registerSynchronization(current);
-			innermost.set(current);
-		}
-		return current;
+	static TransactionCalls current() {
+		return of(OpenTransaction.current());
+	}
+
+	private static TransactionCalls of(OpenTransaction open) {
+		return Objects.requireNonNullElseGet(open.part(TransactionCalls.class), () -> open.attach(new TransactionCalls(open)));
 	}
 
 	/**
@@ -86,13 +95,13 @@ final class ThreadTransaction implements TransactionSynchronization {
 	 */
 	static boolean drop(PendingCalls.Key key) {
 		Boolean last = null;
-		for (ThreadTransaction open = innermost.get(); open != null; open = open.outer) {
-			if (open.hasCommitted && !open.suspended) {
+		for (TransactionCalls open : OpenTransaction.all(TransactionCalls.class).reversed()) {
+			if (open.hasCommitted && !open.transaction.isSuspended()) {
 				// A callback cannot take back committed calls, and so has to follow them.
 				open.settle(true);
 			}
 			Boolean adds = open.calls.drop(key);
-			if (adds != null && !open.suspended) {
+			if (adds != null && !open.transaction.isSuspended()) {
 				// The callbacks before the commit may have been called already.
 				open.calls.deleteDropped();
 			}
@@ -104,12 +113,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 	/**
 	 * Returns the transaction of the calling thread that has claimed a key, or null.
 	 */
-	static @Nullable ThreadTransaction withClaim(PendingCalls.Key key) {
-		ThreadTransaction open = innermost.get();
-		while (open != null && !open.claims.containsKey(key)) {
-			open = open.outer;
-		}
-		return open;
+	static @Nullable TransactionCalls withClaim(PendingCalls.Key key) {
+		return OpenTransaction.all(TransactionCalls.class).reversed().stream().filter((open) -> open.claims.containsKey(key)).findFirst().orElse(null);
 	}
 
 	/**
@@ -123,47 +128,30 @@ final class ThreadTransaction implements TransactionSynchronization {
 		return this.calls;
 	}
 
-	void markForeign() {
-		this.foreign = true;
-	}
-
 	/**
-	 * Returns whether it is one of {@link ForeignTransactions}.
+	 * Returns whether the transaction does not cover the data source of the outbox.
 	 */
 	boolean isForeign() {
 		return this.foreign;
 	}
 
-	/**
-	 * Before what listeners do after the commit, which may make further calls.
-	 */
 	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
+	public Stage stage() {
+		return Stage.OUTBOX;
 	}
 
 	@Override
-	public void suspend() {
-		this.suspended = true;
+	public int mark() {
+		return this.calls.size();
 	}
 
 	@Override
-	public void resume() {
-		this.suspended = false;
+	public void rollBackTo(int mark) {
+		this.calls.rollBackTo(mark);
 	}
 
 	@Override
-	public void savepoint(Object savepoint) {
-		this.savepoints.put(savepoint, this.calls.size());
-	}
-
-	@Override
-	public void savepointRollback(Object savepoint) {
-		this.calls.rollBackTo(this.savepoints.getOrDefault(savepoint, 0));
-	}
-
-	@Override
-	public void beforeCommit(boolean readOnly) {
+	public void beforeCommit() {
 		this.calls.deleteDropped();
 		this.claims.forEach((key, claim) -> {
 			if (!claim.isHeld()) {
@@ -180,27 +168,17 @@ final class ThreadTransaction implements TransactionSynchronization {
 	// listeners. A method that joins an ended transaction has no commit of its own.
 	@Override
 	public void beforeCompletion() {
-		this.silentlyRolledBack = SilentRollbacks.isImminent();
-		this.committedCalls = WorkTransactions.hasEnded() ? 0 : this.calls.size();
-	}
-
-	// Spring also calls this for a part of a JTA transaction that is still open.
-	@Override
-	public void afterCommit() {
-		this.hasCommitted = WorkTransactions.hasEnded() && !this.silentlyRolledBack;
+		this.committedCalls = OpenTransaction.hasEnded() ? 0 : this.calls.size();
 	}
 
 	@Override
-	public void afterCompletion(int status) {
-		this.completed = true;
-		if (this.outer != null && innermost.get() == this) {
-			innermost.set(this.outer);
-		}
-		else {
-			innermost.remove();
-		}
-		// The status is unknown for a method that has joined an ended transaction.
-		settle((status == STATUS_COMMITTED && !this.silentlyRolledBack) || this.hasCommitted);
+	public void committed() {
+		this.hasCommitted = true;
+	}
+
+	@Override
+	public void ended(Outcome outcome) {
+		settle(outcome == Outcome.COMMITTED);
 	}
 
 	private void settle(boolean committed) {
@@ -215,8 +193,26 @@ final class ThreadTransaction implements TransactionSynchronization {
 			this.committedCalls = 0;
 			this.claims.values().forEach(LockHandle::unlock);
 			this.claims.clear();
-			this.calls.complete(committed).forEach(ThreadTransaction::drop);
+			this.calls.complete(committed).forEach(TransactionCalls::drop);
 		}
+	}
+
+	private record Foreign(DataSource dataSource) implements WorkTransactions.Participant {
+
+		@Override
+		public void beforeBegin(OpenTransaction transaction) {
+			if (TransactionSynchronizationManager.hasResource(this.dataSource)) {
+				of(transaction).foreign = true;
+			}
+		}
+
+		@Override
+		public void afterBegin(OpenTransaction transaction) {
+			if (!TransactionSynchronizationManager.hasResource(this.dataSource)) {
+				of(transaction).foreign = true;
+			}
+		}
+
 	}
 
 }

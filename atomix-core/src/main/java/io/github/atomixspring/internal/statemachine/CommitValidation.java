@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Checks a transaction as a whole, before anything of it is done. What each primitive has
  * to say is asked of its service.
  */
-final class CommitCheck {
+final class CommitValidation {
 
-	private CommitCheck() {
+	private CommitValidation() {
 	}
 
 	/**
