@@ -9,7 +9,7 @@ jobs:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: |
@@ -24,8 +24,8 @@ jobs:
       matrix:
         step: [quick_tests, slow_core, slow_modules, faults, boot_versions, release, style, mysql]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -35,12 +35,12 @@ jobs:
           maven-version: 3.10.3
       - run: sudo scripts/install-test-packages.sh
         if: matrix.step != 'release' && matrix.step != 'style' && matrix.step != 'mysql'
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.step == 'mysql' || matrix.step == 'slow_modules'
       - run: .ci/run ${{ matrix.step }}
         env:
           REQUIRE_TEST_DATABASES: true
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure() || cancelled()
         with:
           name: test-logs-${{ matrix.step }}
@@ -48,7 +48,7 @@ jobs:
             **/target/surefire-reports/
             **/target/failsafe-reports/
             **/target/**/*.log
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always() && matrix.step == 'faults'
         with:
           name: fault-report

@@ -14,8 +14,8 @@ jobs:
     outputs:
       checks: ${{ steps.list.outputs.checks }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -46,11 +46,11 @@ jobs:
       RELEASE_CHECKS_DIR: /tmp/release-checks
       REQUIRE_TEST_DATABASES: true
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The upgrades build the last release.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -59,13 +59,13 @@ jobs:
         with:
           maven-version: 3.10.3
       - run: sudo scripts/install-test-packages.sh
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.check == 'mysql'
       # Only root can create the network namespaces of the fault suite.
       - run: sudo -E env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" scripts/release-checks.sh "$CHECK"
       - run: tail -n 200 "$RELEASE_CHECKS_DIR"/logs/*.log
         if: failure() || cancelled()
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: logs-${{ strategy.job-index }}

@@ -101,17 +101,13 @@ final class Comparators {
 	 */
 	static @Nullable Comparator<?> of(Object container) {
 		Comparator<?> comparator = null;
-		if (container instanceof SortedMap<?, ?> map) {
-			comparator = map.comparator();
-		}
-		else if (container instanceof SortedSet<?> set) {
-			comparator = set.comparator();
-		}
-		else if (container instanceof PriorityQueue<?> queue) {
-			comparator = queue.comparator();
-		}
-		else if (container instanceof PriorityBlockingQueue<?> queue) {
-			comparator = queue.comparator();
+		switch (container) {
+			case SortedMap<?, ?> map -> comparator = map.comparator();
+			case SortedSet<?> set -> comparator = set.comparator();
+			case PriorityQueue<?> queue -> comparator = queue.comparator();
+			case PriorityBlockingQueue<?> queue -> comparator = queue.comparator();
+			default -> {
+			}
 		}
 		if (comparator != null
 				&& (REVERSE_ORDERS.contains(comparator.getClass().getName()) || Collections.reverseOrder(comparator)

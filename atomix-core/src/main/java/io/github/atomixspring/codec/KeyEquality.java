@@ -174,27 +174,21 @@ final class KeyEquality {
 	 * takes for the same.
 	 */
 	private static Stream<?> neighborsOf(@Nullable Object content) {
-		if (content instanceof String text) {
-			return Stream.of(text + " ", text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
-		}
-		if (content instanceof BigDecimal number) {
-			return Stream.of(number.setScale(number.scale() + 1));
-		}
-		if (content instanceof Enum<?> constant) {
-			return Stream.of(constant.getDeclaringClass().getEnumConstants()).limit(2);
-		}
-		if (content instanceof Temporal time && time.isSupported(ChronoUnit.DAYS)) {
-			return Stream.of(time)
+		return switch (content) {
+			case String text -> Stream.of(text + " ", text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
+			case BigDecimal number -> Stream.of(number.setScale(number.scale() + 1));
+			case Enum<?> constant -> Stream.of(constant.getDeclaringClass().getEnumConstants()).limit(2);
+			case Temporal time when time.isSupported(ChronoUnit.DAYS) -> Stream.of(time)
 				.filter((any) -> !any.toString().startsWith("+"))
 				.map((any) -> any.plus(1, ChronoUnit.DAYS));
-		}
-		if (content instanceof Collection<?> elements && elements.size() > 1) {
-			List<?> reversed = new ArrayList<>(elements);
-			Collections.reverse(reversed);
-			return Stream.of((content instanceof Set) ? new LinkedHashSet<>(reversed) : reversed);
-		}
-		return (content instanceof UUID id)
-				? Stream.of(new UUID(id.getMostSignificantBits(), ~id.getLeastSignificantBits())) : Stream.empty();
+			case Collection<?> elements when elements.size() > 1 -> {
+				List<?> reversed = new ArrayList<>(elements);
+				Collections.reverse(reversed);
+				yield Stream.of((content instanceof Set) ? new LinkedHashSet<>(reversed) : reversed);
+			}
+			default -> (content instanceof UUID id)
+					? Stream.of(new UUID(id.getMostSignificantBits(), ~id.getLeastSignificantBits())) : Stream.empty();
+		};
 	}
 
 	/**
@@ -308,25 +302,20 @@ final class KeyEquality {
 			if (owner == null || part.optedOut() || !part.isData() || !this.visited.add(owner)) {
 				return;
 			}
-			if (owner instanceof Collection<?> elements) {
-				addElements(part, new ArrayList<>(elements),
+			switch (owner) {
+				case Collection<?> elements -> addElements(part, new ArrayList<>(elements),
 						(all) -> (owner instanceof Set) ? new LinkedHashSet<>(all) : all);
-			}
-			else if (owner instanceof Object[] array) {
-				addElements(part, Arrays.asList(array), (all) -> all.toArray(array.clone()));
-			}
-			else if (owner instanceof Optional<?> optional) {
-				addElements(part, optional.stream().toList(), (all) -> Optional.ofNullable(all.get(0)));
-			}
-			else if (owner instanceof Map<?, ?> map) {
-				List<?> keys = new ArrayList<>(map.keySet());
-				List<?> values = new ArrayList<>(map.values());
-				addElements(new Part(part.path() + "[key]", null, map, part.place()), keys,
-						(all) -> toMap(all, values));
-				addElements(part, values, (all) -> toMap(keys, all));
-			}
-			else {
-				StateFields.of(owner.getClass()).forEach((field) -> addField(part, owner, field));
+				case Object[] array -> addElements(part, Arrays.asList(array), (all) -> all.toArray(array.clone()));
+				case Optional<?> optional ->
+					addElements(part, optional.stream().toList(), (all) -> Optional.ofNullable(all.get(0)));
+				case Map<?, ?> map -> {
+					List<?> keys = new ArrayList<>(map.keySet());
+					List<?> values = new ArrayList<>(map.values());
+					addElements(new Part(part.path() + "[key]", null, map, part.place()), keys,
+							(all) -> toMap(all, values));
+					addElements(part, values, (all) -> toMap(keys, all));
+				}
+				default -> StateFields.of(owner.getClass()).forEach((field) -> addField(part, owner, field));
 			}
 		}
 

@@ -188,19 +188,19 @@ final class QueueWaitLists {
 	 * Called in the mailbox for each event.
 	 */
 	void onEvent(Event event) {
-		if (event instanceof QueueMessages.Granted granted) {
-			this.puts.granted(granted.number(), true);
-		}
-		else if (event instanceof QueueMessages.Ready ready) {
-			this.takes.collect(ready.number());
-		}
-		else if (event instanceof Event.Destroyed) {
-			this.takes.restart();
-			this.puts.restart();
-		}
-		else if (event instanceof Event.Resync) {
-			this.takes.resync();
-			this.puts.resync();
+		switch (event) {
+			case QueueMessages.Granted granted -> this.puts.granted(granted.number(), true);
+			case QueueMessages.Ready ready -> this.takes.collect(ready.number());
+			case Event.Destroyed _ -> {
+				this.takes.restart();
+				this.puts.restart();
+			}
+			case Event.Resync _ -> {
+				this.takes.resync();
+				this.puts.resync();
+			}
+			default -> {
+			}
 		}
 	}
 

@@ -230,30 +230,34 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof ElectionMessages.Changed changed) {
-			this.events++;
-			String evicted = changed.evicted();
-			if (evicted != null) {
-				this.candidacies.evicted(evicted);
+		switch (event) {
+			case ElectionMessages.Changed changed -> {
+				this.events++;
+				String evicted = changed.evicted();
+				if (evicted != null) {
+					this.candidacies.evicted(evicted);
+				}
+				// An event after a RESYNC is newer than all that were dropped.
+				if (!this.stale || this.known != null) {
+					know(changed.leadership());
+				}
+				else {
+					this.unconfirmed = changed.leadership();
+				}
 			}
-			// An event after a RESYNC is newer than all that were dropped.
-			if (!this.stale || this.known != null) {
-				know(changed.leadership());
+			case Event.Destroyed _ -> {
+				this.events++;
+				this.candidacies.destroyed();
+				ElectionMessages.Leadership old = this.last;
+				know(new ElectionMessages.Leadership(null, null, 0, (old != null) ? old.term() : 0, List.of()));
+				this.feed.resubscribe();
 			}
-			else {
-				this.unconfirmed = changed.leadership();
+			case Event.Resync _ -> {
+				this.feed.resubscribe();
+				resync();
 			}
-		}
-		else if (event instanceof Event.Destroyed) {
-			this.events++;
-			this.candidacies.destroyed();
-			ElectionMessages.Leadership old = this.last;
-			know(new ElectionMessages.Leadership(null, null, 0, (old != null) ? old.term() : 0, List.of()));
-			this.feed.resubscribe();
-		}
-		else if (event instanceof Event.Resync) {
-			this.feed.resubscribe();
-			resync();
+			default -> {
+			}
 		}
 	}
 

@@ -202,26 +202,26 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof GroupMessages.Changed changed) {
-			if (changed.kind() == GroupMessages.Changed.LEFT) {
-				this.members.left(changed.member());
+		switch (event) {
+			case GroupMessages.Changed changed -> {
+				if (changed.kind() == GroupMessages.Changed.LEFT) {
+					this.members.left(changed.member());
+				}
+				this.watch.changed(changed);
 			}
-			this.watch.changed(changed);
-		}
-		else if (event instanceof GroupMessages.Delivered delivered) {
-			this.members.deliver(delivered);
-		}
-		else if (event instanceof GroupMessages.Completed completed) {
-			this.sender.completed(completed);
-		}
-		else if (event instanceof Event.Destroyed) {
-			this.members.destroyed();
-			this.watch.destroyed();
-		}
-		else if (event instanceof Event.Resync) {
-			this.watch.resync();
-			this.members.resync();
-			this.sender.waits().resync();
+			case GroupMessages.Delivered delivered -> this.members.deliver(delivered);
+			case GroupMessages.Completed completed -> this.sender.completed(completed);
+			case Event.Destroyed _ -> {
+				this.members.destroyed();
+				this.watch.destroyed();
+			}
+			case Event.Resync _ -> {
+				this.watch.resync();
+				this.members.resync();
+				this.sender.waits().resync();
+			}
+			default -> {
+			}
 		}
 	}
 

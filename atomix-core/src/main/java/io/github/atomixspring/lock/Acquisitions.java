@@ -94,8 +94,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
 	 * internal thread
 	 */
-	Acquisitions(PrimitiveSession session, Mailbox mailbox, LongSupplier clock,
-			Consumer<LockGrant> lossHandler) {
+	Acquisitions(PrimitiveSession session, Mailbox mailbox, LongSupplier clock, Consumer<LockGrant> lossHandler) {
 		this.session = session;
 		this.fencing = CallerContext.of(session).fencing();
 		this.mailbox = mailbox;
@@ -267,15 +266,16 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 	 * the session that received it to be valid.
 	 */
 	boolean isHeld(LockGrant grant) {
-		return grant.state() == LockGrant.State.HELD && grant.isWithinLease(this.clock.getAsLong()) && this.session.isLive()
-				&& this.session.id() == grant.session();
+		return grant.state() == LockGrant.State.HELD && grant.isWithinLease(this.clock.getAsLong())
+				&& this.session.isLive() && this.session.id() == grant.session();
 	}
 
 	@Override
 	public WaitList.Answer<LockGrant> answer(PrimitiveId lock, Result result) {
 		LockMessages.Reply reply = (LockMessages.Reply) result;
 		return switch (reply.status()) {
-			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new LockGrant(this, lock, reply.token(), reply.loss()));
+			case LockMessages.Reply.GRANTED ->
+				WaitList.Answer.granted(new LockGrant(this, lock, reply.token(), reply.loss()));
 			case LockMessages.Reply.QUEUED -> WaitList.Answer.queued();
 			default -> WaitList.Answer.refused();
 		};
@@ -350,21 +350,24 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 	 * Called in the mailbox for each event.
 	 */
 	void onEvent(Event event) {
-		if (event instanceof LockMessages.Granted granted) {
-			this.waits.granted(granted.source(), granted.acquisition(), new LockGrant(this, granted.source(), granted.token(), granted.loss()));
-		}
-		else if (event instanceof LockMessages.Lost lost) {
-			LockGrant grant = this.held.get(lost.acquisition());
-			if (grant != null) {
-				lose(grant, "its lease expired, or the lock was destroyed or released by force");
+		switch (event) {
+			case LockMessages.Granted granted -> this.waits.granted(granted.source(), granted.acquisition(),
+					new LockGrant(this, granted.source(), granted.token(), granted.loss()));
+			case LockMessages.Lost lost -> {
+				LockGrant grant = this.held.get(lost.acquisition());
+				if (grant != null) {
+					lose(grant, "its lease expired, or the lock was destroyed or released by force");
+				}
+				else {
+					this.waits.restart(lost.acquisition());
+				}
 			}
-			else {
-				this.waits.restart(lost.acquisition());
+			case Event.Resync _ -> {
+				this.waits.resync();
+				List.copyOf(this.held.values()).forEach(this::verify);
 			}
-		}
-		else if (event instanceof Event.Resync) {
-			this.waits.resync();
-			List.copyOf(this.held.values()).forEach(this::verify);
+			default -> {
+			}
 		}
 	}
 

@@ -92,7 +92,9 @@ record LockCalls(LockProxy proxy) implements AsyncDistributedLock {
 	}
 
 	static Optional<LockHolder> holderOf(LockMessages.State state) {
-		return state.held() ? Optional.of(new LockHolder(Objects.requireNonNullElse(state.node(), ""), state.session(), state.token()))
+		return state.held()
+				? Optional
+					.of(new LockHolder(Objects.requireNonNullElse(state.node(), ""), state.session(), state.token()))
 				: Optional.empty();
 	}
 

@@ -161,8 +161,8 @@ final class LockProxy implements DistributedLock, Hold.Source {
 	 */
 	@Nullable Hold reenter() {
 		checkOpen();
-		return this.thread.reenter(
-				(hold) -> hold instanceof LockGrant grant && !grant.checkLost() && grant.state() == LockGrant.State.HELD);
+		return this.thread.reenter((hold) -> hold instanceof LockGrant grant && !grant.checkLost()
+				&& grant.state() == LockGrant.State.HELD);
 	}
 
 	boolean canReenter() {

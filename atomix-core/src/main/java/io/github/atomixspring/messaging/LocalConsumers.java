@@ -119,19 +119,22 @@ final class LocalConsumers {
 	 * Called in the mailbox for each event of the primitive.
 	 */
 	void onEvent(Event event) {
-		if (event instanceof DeliveryMessages.Assigned assigned) {
-			LocalConsumer localConsumer = this.localConsumers.get(assigned.consumer());
-			if (localConsumer != null) {
-				localConsumer.deliver(assigned.assignment(), assigned.content());
+		switch (event) {
+			case DeliveryMessages.Assigned assigned -> {
+				LocalConsumer localConsumer = this.localConsumers.get(assigned.consumer());
+				if (localConsumer != null) {
+					localConsumer.deliver(assigned.assignment(), assigned.content());
+				}
 			}
-		}
-		else if (event instanceof Event.Destroyed) {
-			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
-		}
-		else if (event instanceof Event.Resync) {
-			// Events were missed, so each consumer registers again. The answer lists its
-			// assignments.
-			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
+			case Event.Destroyed _ -> List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
+			case Event.Resync _ -> {
+				// Events were missed, so each consumer registers again. The answer lists
+				// its
+				// assignments.
+				List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
+			}
+			default -> {
+			}
 		}
 	}
 

@@ -99,14 +99,12 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof LatchMessages.Opened opened) {
-			this.waits.granted(opened.number(), true);
-		}
-		else if (event instanceof Event.Destroyed) {
-			this.waits.restart();
-		}
-		else if (event instanceof Event.Resync) {
-			this.waits.resync();
+		switch (event) {
+			case LatchMessages.Opened opened -> this.waits.granted(opened.number(), true);
+			case Event.Destroyed _ -> this.waits.restart();
+			case Event.Resync _ -> this.waits.resync();
+			default -> {
+			}
 		}
 	}
 

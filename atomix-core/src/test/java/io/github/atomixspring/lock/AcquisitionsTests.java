@@ -46,8 +46,8 @@ import org.junit.platform.commons.util.ReflectionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Acquisitions}, {@link LockGrant} and {@link Lease}, with the real state.
- * No test blocks, so a call that is never answered fails it at once.
+ * Tests for {@link Acquisitions}, {@link LockGrant} and {@link Lease}, with the real
+ * state. No test blocks, so a call that is never answered fails it at once.
  */
 class AcquisitionsTests {
 
@@ -340,7 +340,10 @@ class AcquisitionsTests {
 		}
 
 		boolean isIdle() {
-			return this.acquisitions.waits().isIdle() && ((Map<?, ?>) ReflectionUtils.tryToReadFieldValue(Acquisitions.class, "held", this.acquisitions).toOptional().orElseThrow()).isEmpty();
+			return this.acquisitions.waits().isIdle()
+					&& ((Map<?, ?>) ReflectionUtils.tryToReadFieldValue(Acquisitions.class, "held", this.acquisitions)
+						.toOptional()
+						.orElseThrow()).isEmpty();
 		}
 
 		boolean holds(LockGrant grant) {

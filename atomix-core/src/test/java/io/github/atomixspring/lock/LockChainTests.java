@@ -91,7 +91,8 @@ class LockChainTests {
 	@Test
 	void allLocksAreAskedForBeforeTheFirstAnswer() {
 		this.session.unlink();
-		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null, false)
+		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null,
+				false)
 			.tryLockAsync();
 		assertThat(this.session.submitted()).hasSize(3);
 		this.session.link();
@@ -110,7 +111,8 @@ class LockChainTests {
 	@Test
 	void waitForTheFirstLockKeepsNoOther() {
 		LockHandle taken = this.others.get(0).async().lock().join();
-		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null, false)
+		List<CompletableFuture<Optional<LockHandle>>> answers = new LockChain(this.locks, Duration.ofSeconds(5), null,
+				false)
 			.tryLockAsync();
 		assertThat(answers.subList(1, 3)).allMatch((answer) -> answer.join().isEmpty());
 		taken.close();

@@ -44,7 +44,8 @@ class LockRaceTests {
 
 	private final Races races = new Races();
 
-	private final List<DistributedLock> locks = List.of(TestLocks.of(this.races.connect("n1"), "a"), TestLocks.of(this.races.connect("n2"), "a"));
+	private final List<DistributedLock> locks = List.of(TestLocks.of(this.races.connect("n1"), "a"),
+			TestLocks.of(this.races.connect("n2"), "a"));
 
 	private final AtomicInteger holders = new AtomicInteger();
 

@@ -51,7 +51,9 @@ public final class TestLocks {
 	 * Does to a lock and the others of its session what the shutdown of a node does.
 	 */
 	public static void close(DistributedLock lock) {
-		((LockTable) ReflectionUtils.tryToReadFieldValue(LockProxy.class, "table", (LockProxy) lock).toOptional().orElseThrow()).close();
+		((LockTable) ReflectionUtils.tryToReadFieldValue(LockProxy.class, "table", (LockProxy) lock)
+			.toOptional()
+			.orElseThrow()).close();
 	}
 
 }

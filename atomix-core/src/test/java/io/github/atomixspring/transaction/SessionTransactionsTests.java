@@ -449,8 +449,7 @@ class SessionTransactionsTests {
 		assertThatIllegalStateException().isThrownBy(() -> map.get().put("a", 2));
 		assertThatIllegalStateException().isThrownBy(() -> number.get().get());
 		assertThatIllegalStateException().isThrownBy(() -> number.get().add(1));
-		assertThatIllegalStateException()
-			.isThrownBy(() -> ended.get().requireLock(TestLocks.of(this.session, "l"), 1));
+		assertThatIllegalStateException().isThrownBy(() -> ended.get().requireLock(TestLocks.of(this.session, "l"), 1));
 	}
 
 	@Test

@@ -18,8 +18,6 @@ package io.github.atomixspring.internal.bridge;
 
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MarkedPrimitives {
 
-	private static final ThreadLocal<@Nullable Mark> OBTAINING = new ThreadLocal<>();
+	private static final ScopedValue<Mark> OBTAINING = ScopedValue.newInstance();
 
 	private MarkedPrimitives() {
 	}
@@ -63,16 +61,14 @@ public final class MarkedPrimitives {
 	}
 
 	private static <P> P obtain(Mark mark, Supplier<P> primitive) {
-		try (Registration marked = ThreadLocals.bind(OBTAINING, mark)) {
-			return unfenced(primitive.get());
-		}
+		return unfenced(ScopedValue.where(OBTAINING, mark).call(primitive::get));
 	}
 
 	/**
 	 * Returns the mark of the primitive that this thread is opening, or null for none.
 	 */
 	public static @Nullable Mark current() {
-		return OBTAINING.get();
+		return (OBTAINING.isBound()) ? OBTAINING.get() : null;
 	}
 
 	/**

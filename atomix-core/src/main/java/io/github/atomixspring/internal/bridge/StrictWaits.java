@@ -35,7 +35,8 @@ public final class StrictWaits {
 	 * @param strict whether they fail with {@link UnavailableException} unless the
 	 * cluster has said that others have what they ask for
 	 */
-	public static <T extends @Nullable Object, X extends Throwable> T call(boolean strict, ScopedValue.CallableOp<T, X> call) throws X {
+	public static <T extends @Nullable Object, X extends Throwable> T call(boolean strict,
+			ScopedValue.CallableOp<T, X> call) throws X {
 		return ScopedValue.where(STRICT, strict).call(call);
 	}
 

@@ -41,7 +41,9 @@ public final class CallerHolds {
 	/** Limits the stack of a thread that lets leases run out instead of unlocking. */
 	private static final int MAX_LOST_LOCKS = 10_000;
 
-	/** How many locks of its earlier work a thread remembers before it drops lost ones. */
+	/**
+	 * How many locks of its earlier work a thread remembers before it drops lost ones.
+	 */
 	private static final int MIN_RESTING_LOCKS = 32;
 
 	private static final ThreadLocal<@Nullable CallerHolds> current = new ThreadLocal<>();

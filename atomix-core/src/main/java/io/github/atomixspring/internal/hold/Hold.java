@@ -252,10 +252,10 @@ public abstract class Hold {
 	 * has not taken it by hand.
 	 */
 	public final @Nullable String unlockAdvice() {
-		return (!this.takenByHand || CallerHolds.bound().contains(this)) ? null
-				: "The lock was taken by hand, so it rejects all writes of this thread "
-						+ "until the thread calls unlock(), or its request, job or task ends. Call unlock() in a finally block, "
-						+ "even if the lock is lost or its lease has run out";
+		return (!this.takenByHand || CallerHolds.bound()
+			.contains(this)) ? null : "The lock was taken by hand, so it rejects all writes of this thread "
+					+ "until the thread calls unlock(), or its request, job or task ends. Call unlock() in a finally block, "
+					+ "even if the lock is lost or its lease has run out";
 	}
 
 	/**
@@ -355,7 +355,8 @@ public abstract class Hold {
 		}
 
 		/**
-		 * Completes when the present calls have ended. Their failures go to their callers.
+		 * Completes when the present calls have ended. Their failures go to their
+		 * callers.
 		 */
 		public CompletableFuture<Void> whenWritten() {
 			return CompletableFuture.allOf(this.writes.toArray(CompletableFuture<?>[]::new)).exceptionally((_) -> null);

@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.hold;
 
 /**
  * What the application's framework does when a thread takes a lock by hand. The core
- * knows neither transactions nor entities, so {@code spring.lock.ManualLocks}
- * in {@code atomix-spring-boot-autoconfigure} implements this.
+ * knows neither transactions nor entities, so {@code spring.lock.ManualLocks} in
+ * {@code atomix-spring-boot-autoconfigure} implements this.
  */
 public interface LockHooks {
 

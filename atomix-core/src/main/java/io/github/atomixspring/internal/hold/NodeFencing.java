@@ -163,9 +163,9 @@ public final class NodeFencing {
 	 */
 	public StaleWriteException refuse(String target, Hold lost) {
 		countRefusal();
-		return new StaleWriteException(
-				"The write to the " + target + " was refused, and nothing was written, because its thread has lost the "
-						+ lost + ". " + Objects.requireNonNullElse(lost.unlockAdvice(), "Stop the work that depends on it"));
+		return new StaleWriteException("The write to the " + target
+				+ " was refused, and nothing was written, because its thread has lost the " + lost + ". "
+				+ Objects.requireNonNullElse(lost.unlockAdvice(), "Stop the work that depends on it"));
 	}
 
 	public void countRefusal() {

@@ -106,17 +106,11 @@ public record StatementRunner(Connection connection, StatementIsolation isolatio
 	}
 
 	private static void bind(PreparedStatement statement, int index, Object value) throws SQLException {
-		if (value instanceof byte[] bytes) {
-			statement.setBytes(index, bytes);
-		}
-		else if (value instanceof Integer number) {
-			statement.setInt(index, number);
-		}
-		else if (value instanceof String text) {
-			statement.setString(index, text);
-		}
-		else {
-			statement.setObject(index, value);
+		switch (value) {
+			case byte[] bytes -> statement.setBytes(index, bytes);
+			case Integer number -> statement.setInt(index, number);
+			case String text -> statement.setString(index, text);
+			default -> statement.setObject(index, value);
 		}
 	}
 

@@ -88,29 +88,33 @@ final class ClusterFinder {
 		else if (isHeldBack()) {
 			return null;
 		}
-		if (decision instanceof ClusterFormation.Wait wait) {
-			String problem = Stream.of(wait.problem(), this.peers.describeRefusals())
-				.filter((part) -> !part.isEmpty())
-				.collect(Collectors.joining("; "));
-			String reason = "reachable " + wait.reachable() + ", missing " + wait.missing()
-					+ (problem.isEmpty() ? "" : "; " + problem);
-			this.reporter.waits(NodeState.FORMING, "Waiting for members", reason, !problem.isEmpty());
-		}
-		else if (decision instanceof ClusterFormation.Form form && mayForm()) {
-			String clusterId = this.config.scheduler().randomUuid().toString();
-			logger.info("Cluster '{}' was created with the id {} and the instances {}", this.config.cluster(),
-					clusterId, form.peers().stream().map(PeerInfo::node).toList());
-			return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
-		}
-		else if (decision instanceof ClusterFormation.Adopt adopt) {
-			logger.debug("Instance '{}' takes part in cluster '{}' with the id {}", metadata.node(),
-					this.config.cluster(), adopt.clusterId());
-			return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
-		}
-		else if (decision instanceof ClusterFormation.Join join) {
-			logger.info("Instance '{}' has no data and asks to join cluster '{}' with the id {}", metadata.node(),
-					this.config.cluster(), join.clusterId());
-			return metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of());
+		switch (decision) {
+			case ClusterFormation.Wait wait -> {
+				String problem = Stream.of(wait.problem(), this.peers.describeRefusals())
+					.filter((part) -> !part.isEmpty())
+					.collect(Collectors.joining("; "));
+				String reason = "reachable " + wait.reachable() + ", missing " + wait.missing()
+						+ (problem.isEmpty() ? "" : "; " + problem);
+				this.reporter.waits(NodeState.FORMING, "Waiting for members", reason, !problem.isEmpty());
+			}
+			case ClusterFormation.Form form -> {
+				if (mayForm()) {
+					String clusterId = this.config.scheduler().randomUuid().toString();
+					logger.info("Cluster '{}' was created with the id {} and the instances {}", this.config.cluster(),
+							clusterId, form.peers().stream().map(PeerInfo::node).toList());
+					return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
+				}
+			}
+			case ClusterFormation.Adopt adopt -> {
+				logger.debug("Instance '{}' takes part in cluster '{}' with the id {}", metadata.node(),
+						this.config.cluster(), adopt.clusterId());
+				return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
+			}
+			case ClusterFormation.Join join -> {
+				logger.info("Instance '{}' has no data and asks to join cluster '{}' with the id {}", metadata.node(),
+						this.config.cluster(), join.clusterId());
+				return metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of());
+			}
 		}
 		return null;
 	}

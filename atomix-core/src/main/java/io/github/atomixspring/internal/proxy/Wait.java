@@ -74,7 +74,8 @@ public final class Wait<T> {
 	 */
 	private int asked;
 
-	Wait(PrimitiveId primitive, LongFunction<CompletableFuture<Result>> request, CompletableFuture<Optional<T>> outcome) {
+	Wait(PrimitiveId primitive, LongFunction<CompletableFuture<Result>> request,
+			CompletableFuture<Optional<T>> outcome) {
 		this.primitive = primitive;
 		this.request = request;
 		this.outcome = outcome;

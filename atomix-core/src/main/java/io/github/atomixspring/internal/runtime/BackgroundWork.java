@@ -16,16 +16,13 @@
 
 package io.github.atomixspring.internal.runtime;
 
-import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Marks the threads of jobs and callbacks. They serve no request, so they do not count
  * toward the limit on the threads that wait for the archive.
  */
 public final class BackgroundWork {
 
-	private static final ThreadLocal<@Nullable Boolean> running = new ThreadLocal<>();
+	private static final ScopedValue<Boolean> running = ScopedValue.newInstance();
 
 	private BackgroundWork() {
 	}
@@ -34,15 +31,11 @@ public final class BackgroundWork {
 	 * Returns a task that marks its thread while it runs.
 	 */
 	public static Runnable of(Runnable task) {
-		return () -> {
-			try (Registration marked = ThreadLocals.bind(running, true)) {
-				task.run();
-			}
-		};
+		return () -> ScopedValue.where(running, true).run(task);
 	}
 
 	public static boolean isCurrent() {
-		return running.get() != null;
+		return running.isBound();
 	}
 
 }

@@ -117,20 +117,14 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 		if (failure == null) {
 			return OperationOutcome.SUCCESS;
 		}
-		if (failure instanceof UnavailableException) {
-			return OperationOutcome.UNAVAILABLE;
-		}
-		if (failure instanceof UnknownOutcomeException) {
-			return OperationOutcome.UNKNOWN;
-		}
-		if (failure instanceof LimitExceededException) {
-			return OperationOutcome.LIMIT;
-		}
-		if (failure instanceof CommandRejectedException || failure instanceof ConfigurationMismatchException) {
-			return OperationOutcome.REJECTED;
-		}
-		return (failure instanceof PrimitiveClosedException || failure instanceof CancellationException)
-				? OperationOutcome.CANCELLED : OperationOutcome.ERROR;
+		return switch (failure) {
+			case UnavailableException _ -> OperationOutcome.UNAVAILABLE;
+			case UnknownOutcomeException _ -> OperationOutcome.UNKNOWN;
+			case LimitExceededException _ -> OperationOutcome.LIMIT;
+			case CommandRejectedException _, ConfigurationMismatchException _ -> OperationOutcome.REJECTED;
+			default -> (failure instanceof PrimitiveClosedException || failure instanceof CancellationException)
+					? OperationOutcome.CANCELLED : OperationOutcome.ERROR;
+		};
 	}
 
 }

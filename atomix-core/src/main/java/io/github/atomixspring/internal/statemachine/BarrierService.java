@@ -55,22 +55,22 @@ final class BarrierService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof BarrierMessages.Arrive arrive) {
-			return arrive(new Request(session, arrive.arrival()), context);
-		}
-		if (command instanceof BarrierMessages.Leave leave) {
-			boolean waited = this.waiters.remove(new Request(session, leave.arrival())) != null;
-			if (waited) {
-				breakBarrier(context);
+		return switch (command) {
+			case BarrierMessages.Arrive arrive -> arrive(new Request(session, arrive.arrival()), context);
+			case BarrierMessages.Leave leave -> {
+				boolean waited = this.waiters.remove(new Request(session, leave.arrival())) != null;
+				if (waited) {
+					breakBarrier(context);
+				}
+				yield new Result.Flag(waited);
 			}
-			return new Result.Flag(waited);
-		}
-		if (command instanceof BarrierMessages.Reset) {
-			breakBarrier(context);
-			this.broken = false;
-			return new Result.Done();
-		}
-		return unsupported(command);
+			case BarrierMessages.Reset _ -> {
+				breakBarrier(context);
+				this.broken = false;
+				yield new Result.Done();
+			}
+			default -> unsupported(command);
+		};
 	}
 
 	private Result arrive(Request request, Context context) {

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -71,21 +72,16 @@ final class BusService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof BusMessages.Send send) {
-			return send(send, new Request(session, send.request()), context);
-		}
-		if (command instanceof BusMessages.Reply reply) {
-			return new Result.Flag(reply(session, reply, context));
-		}
-		if (command instanceof DeliveryMessages.Consume consume) {
-			return consume(new Request(session, consume.consumer()), consume.name());
-		}
-		if (command instanceof DeliveryMessages.Cancel cancel) {
-			return new Result.Flag(cancel(new Request(session, cancel.consumer()), context));
-		}
-		// A reply is not kept: one that was missed is lost.
-		Result result = this.receipts.apply(command, session, Long.MAX_VALUE);
-		return (result != null) ? result : unsupported(command);
+		return switch (command) {
+			case BusMessages.Send send -> send(send, new Request(session, send.request()), context);
+			case BusMessages.Reply reply -> new Result.Flag(reply(session, reply, context));
+			case DeliveryMessages.Consume consume -> consume(new Request(session, consume.consumer()), consume.name());
+			case DeliveryMessages.Cancel cancel ->
+				new Result.Flag(cancel(new Request(session, cancel.consumer()), context));
+			// A reply is not kept: one that was missed is lost.
+			default -> Objects.requireNonNullElseGet(this.receipts.apply(command, session, Long.MAX_VALUE),
+					() -> unsupported(command));
+		};
 	}
 
 	private Result send(BusMessages.Send send, Request sender, Context context) {

@@ -68,16 +68,12 @@ final class ElectionService extends PublishingService {
 			remove(position, context);
 			return new Flag(true);
 		}
-		if (command instanceof ElectionMessages.Anoint anoint) {
-			return anoint(position(anoint.candidate()), context);
-		}
-		if (command instanceof ElectionMessages.Promote promote) {
-			return promote(position(promote.candidate()), context);
-		}
-		if (command instanceof ElectionMessages.Evict evict) {
-			return evict(position(evict.candidate()), context);
-		}
-		return unsupported(command);
+		return switch (command) {
+			case ElectionMessages.Anoint anoint -> anoint(position(anoint.candidate()), context);
+			case ElectionMessages.Promote promote -> promote(position(promote.candidate()), context);
+			case ElectionMessages.Evict evict -> evict(position(evict.candidate()), context);
+			default -> unsupported(command);
+		};
 	}
 
 	@Override

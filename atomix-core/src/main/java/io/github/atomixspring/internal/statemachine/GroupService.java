@@ -54,38 +54,30 @@ final class GroupService extends PublishingService {
 				|| command instanceof GroupMessages.Remove) {
 			context.countMessage(session, listeners().size(), 0);
 		}
-		if (command instanceof GroupMessages.Join join) {
-			return this.members.join(join, session, context);
-		}
-		if (command instanceof GroupMessages.Leave leave) {
-			return remove(leaving(leave.member(), session, context), context);
-		}
-		if (command instanceof GroupMessages.Remove remove) {
-			return remove(this.members.get(remove.member()), context);
-		}
-		if (command instanceof GroupMessages.Attach attach) {
-			Member member = own(attach.member(), session);
-			return (member != null) ? this.mail.attach(member, attach.channel(), context) : new Result.Flag(false);
-		}
-		if (command instanceof GroupMessages.Detach detach) {
-			Member member = own(detach.member(), session);
-			return new Result.Flag(member != null && this.mail.detach(member, detach.channel(), context));
-		}
-		if (command instanceof GroupMessages.Send send) {
-			return this.mail.send(send, session, context);
-		}
-		if (command instanceof GroupMessages.Settle settle) {
-			return (own(settle.member(), session) != null) ? this.mail.settle(settle, context) : new Result.Flag(false);
-		}
-		if (command instanceof GroupMessages.Forget forget) {
-			return new Result.Flag(
-					this.mail.requests().pending().remove(new Request(session, forget.number())) != null);
-		}
-		if (command instanceof GroupMessages.Inquire inquire) {
-			boolean waits = this.mail.requests().pending().contains(new Request(session, inquire.number()));
-			return waits ? GroupMessages.Sent.queued() : new GroupMessages.Sent(GroupMessages.Sent.UNKNOWN, List.of());
-		}
-		return unsupported(command);
+		return switch (command) {
+			case GroupMessages.Join join -> this.members.join(join, session, context);
+			case GroupMessages.Leave leave -> remove(leaving(leave.member(), session, context), context);
+			case GroupMessages.Remove remove -> remove(this.members.get(remove.member()), context);
+			case GroupMessages.Attach attach -> {
+				Member member = own(attach.member(), session);
+				yield (member != null) ? this.mail.attach(member, attach.channel(), context) : new Result.Flag(false);
+			}
+			case GroupMessages.Detach detach -> {
+				Member member = own(detach.member(), session);
+				yield new Result.Flag(member != null && this.mail.detach(member, detach.channel(), context));
+			}
+			case GroupMessages.Send send -> this.mail.send(send, session, context);
+			case GroupMessages.Settle settle ->
+				(own(settle.member(), session) != null) ? this.mail.settle(settle, context) : new Result.Flag(false);
+			case GroupMessages.Forget forget ->
+				new Result.Flag(this.mail.requests().pending().remove(new Request(session, forget.number())) != null);
+			case GroupMessages.Inquire inquire -> {
+				boolean waits = this.mail.requests().pending().contains(new Request(session, inquire.number()));
+				yield waits ? GroupMessages.Sent.queued()
+						: new GroupMessages.Sent(GroupMessages.Sent.UNKNOWN, List.of());
+			}
+			default -> unsupported(command);
+		};
 	}
 
 	/**

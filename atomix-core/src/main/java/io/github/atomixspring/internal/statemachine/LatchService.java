@@ -56,17 +56,15 @@ final class LatchService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof LatchMessages.CountDown) {
-			return countDown(context);
-		}
-		if (command instanceof LatchMessages.Await await) {
-			return await(new Request(session, await.number()));
-		}
-		if (command instanceof LatchMessages.Leave leave) {
-			this.waiters.remove(new Request(session, leave.number()));
-			return new Result.Done();
-		}
-		return unsupported(command);
+		return switch (command) {
+			case LatchMessages.CountDown _ -> countDown(context);
+			case LatchMessages.Await await -> await(new Request(session, await.number()));
+			case LatchMessages.Leave leave -> {
+				this.waiters.remove(new Request(session, leave.number()));
+				yield new Result.Done();
+			}
+			default -> unsupported(command);
+		};
 	}
 
 	private Result countDown(Context context) {

@@ -66,16 +66,14 @@ final class LockService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof LockMessages.Acquire acquire) {
-			return acquire(new Request(session, acquire.acquisition()), acquire.queue(), acquire.lease(), context);
-		}
-		if (command instanceof LockMessages.Release release) {
-			return release(new Request(session, release.acquisition()), release.loss() != null, context);
-		}
-		if (command instanceof LockMessages.ForceRelease force) {
-			return new Result.Flag(evict(Bytes.of(force.token()), context));
-		}
-		return unsupported(command);
+		return switch (command) {
+			case LockMessages.Acquire acquire ->
+				acquire(new Request(session, acquire.acquisition()), acquire.queue(), acquire.lease(), context);
+			case LockMessages.Release release ->
+				release(new Request(session, release.acquisition()), release.loss() != null, context);
+			case LockMessages.ForceRelease force -> new Result.Flag(evict(Bytes.of(force.token()), context));
+			default -> unsupported(command);
+		};
 	}
 
 	/**

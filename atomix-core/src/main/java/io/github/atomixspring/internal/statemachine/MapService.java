@@ -88,23 +88,19 @@ class MapService extends CellService {
 	@Override
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
-		if (query instanceof MapMessages.Get get) {
-			return get(get.keys(), get.forms(), context);
-		}
-		if (query instanceof MapMessages.Size size) {
-			return size.usage() ? cells().usage() : new Result.Number(map.size());
-		}
-		if (query instanceof MapMessages.ContainsValue contains) {
-			return new Result.Flag(map.values()
+		return switch (query) {
+			case MapMessages.Get get -> get(get.keys(), get.forms(), context);
+			case MapMessages.Size size -> size.usage() ? cells().usage() : new Result.Number(map.size());
+			case MapMessages.ContainsValue contains -> new Result.Flag(map.values()
 				.stream()
 				.map(Cells.Cell::value)
 				.anyMatch(ValueFormat.anyFormOf(contains.value(), context.level())));
-		}
-		if (query instanceof MapMessages.Page page) {
-			byte[] after = page.after();
-			return page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit());
-		}
-		return unsupported(query);
+			case MapMessages.Page page -> {
+				byte[] after = page.after();
+				yield page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit());
+			}
+			default -> unsupported(query);
+		};
 	}
 
 	/**

@@ -91,24 +91,24 @@ final class MultimapService extends PublishingService {
 			return new Result.Flag(
 					addAll(resolve(KeyForms.at(forms, 0, put.key())), put.values(), forms, put.timeToLive(), context));
 		}
-		if (command instanceof MultimapMessages.Remove remove) {
-			ValuesOfKey values = this.keys.get(resolve(KeyForms.at(forms, 0, remove.key())));
-			Entry entry = (values != null) ? values.find(KeyForms.at(forms, 1, remove.value())) : null;
-			if (entry != null) {
-				remove(entry, EntryChanged.REMOVED, context);
+		return switch (command) {
+			case MultimapMessages.Remove remove -> {
+				ValuesOfKey values = this.keys.get(resolve(KeyForms.at(forms, 0, remove.key())));
+				Entry entry = (values != null) ? values.find(KeyForms.at(forms, 1, remove.value())) : null;
+				if (entry != null) {
+					remove(entry, EntryChanged.REMOVED, context);
+				}
+				yield new Result.Flag(entry != null);
 			}
-			return new Result.Flag(entry != null);
-		}
-		if (command instanceof MultimapMessages.Replace replace) {
-			return replace(replace, forms, context);
-		}
-		if (command instanceof MultimapMessages.Clear) {
-			for (Entry entry : inOrder(this.keys.values())) {
-				remove(entry, EntryChanged.REMOVED, context);
+			case MultimapMessages.Replace replace -> replace(replace, forms, context);
+			case MultimapMessages.Clear _ -> {
+				for (Entry entry : inOrder(this.keys.values())) {
+					remove(entry, EntryChanged.REMOVED, context);
+				}
+				yield new Result.Done();
 			}
-			return new Result.Done();
-		}
-		return unsupported(command);
+			default -> unsupported(command);
+		};
 	}
 
 	@Override
@@ -287,23 +287,22 @@ final class MultimapService extends PublishingService {
 
 	@Override
 	Result read(Query query, Context context) {
-		if (query instanceof MultimapMessages.Size sizeOf) {
-			byte[] key = sizeOf.key();
-			ValuesOfKey values = (key != null) ? this.keys.get(resolve(context.asked(sizeOf.forms(), 0, key))) : null;
-			long ofKey = (values != null) ? values.byValue.size() : 0;
-			return new Result.Number((key != null) ? ofKey : this.size);
-		}
-		if (query instanceof MultimapMessages.Contains contains) {
-			return new Result.Flag(contains(contains, context));
-		}
-		if (query instanceof MultimapMessages.Page page) {
-			return page(page, context);
-		}
-		if (query instanceof MultimapMessages.Keys page) {
-			byte[] after = page.after();
-			return keys((after != null) ? this.keys.tailMap(new Bytes(after), false) : this.keys, page.limit());
-		}
-		return unsupported(query);
+		return switch (query) {
+			case MultimapMessages.Size sizeOf -> {
+				byte[] key = sizeOf.key();
+				ValuesOfKey values = (key != null) ? this.keys.get(resolve(context.asked(sizeOf.forms(), 0, key)))
+						: null;
+				long ofKey = (values != null) ? values.byValue.size() : 0;
+				yield new Result.Number((key != null) ? ofKey : this.size);
+			}
+			case MultimapMessages.Contains contains -> new Result.Flag(contains(contains, context));
+			case MultimapMessages.Page page -> page(page, context);
+			case MultimapMessages.Keys page -> {
+				byte[] after = page.after();
+				yield keys((after != null) ? this.keys.tailMap(new Bytes(after), false) : this.keys, page.limit());
+			}
+			default -> unsupported(query);
+		};
 	}
 
 	private boolean contains(MultimapMessages.Contains contains, Context context) {

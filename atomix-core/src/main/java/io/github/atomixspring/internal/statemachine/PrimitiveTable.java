@@ -299,35 +299,33 @@ final class PrimitiveTable {
 	}
 
 	private Result applyTo(Service service, Command command, @Nullable KeyForms forms, SessionRecord session) {
-		if (command instanceof Command.Create create) {
-			return create(service, create, session.id());
-		}
-		if (command instanceof Command.Limit limit) {
-			return limit(service, limit.limits(), session.id());
-		}
-		if (command instanceof KeyTypeMessages.Note note) {
-			service.noteKeyTypes(note.note());
-			return new Result.Flag(!service.isDisposable());
-		}
-		if (command instanceof Command.Listen) {
-			service.addListener(session.id());
-			return new Result.Done();
-		}
-		if (command instanceof Command.Unlisten) {
-			service.removeListener(session.id());
-			service.unlistened(session.id(), this.context);
-			return new Result.Done();
-		}
-		if (command instanceof LockMessages.AcquireNext next && service instanceof LockService lock) {
-			return lock.acquireNext(next, this.services.get(next.previous()), session.id(), this.context);
-		}
-		if (command instanceof CacheMessages.Write write) {
-			return this.caches.write(service, write, this.context, this::dispose);
-		}
-		if (this.context.level() >= FeatureLevel.CACHE_WRITES && this.marks.isCache(service.id())) {
-			this.caches.observe(command, this.context);
-		}
-		return service.isMissing() ? service.missing() : service.apply(command, forms, session.id(), this.context);
+		return switch (command) {
+			case Command.Create create -> create(service, create, session.id());
+			case Command.Limit limit -> limit(service, limit.limits(), session.id());
+			case KeyTypeMessages.Note note -> {
+				service.noteKeyTypes(note.note());
+				yield new Result.Flag(!service.isDisposable());
+			}
+			case Command.Listen _ -> {
+				service.addListener(session.id());
+				yield new Result.Done();
+			}
+			case Command.Unlisten _ -> {
+				service.removeListener(session.id());
+				service.unlistened(session.id(), this.context);
+				yield new Result.Done();
+			}
+			case LockMessages.AcquireNext next when service instanceof LockService lock ->
+				lock.acquireNext(next, this.services.get(next.previous()), session.id(), this.context);
+			case CacheMessages.Write write -> this.caches.write(service, write, this.context, this::dispose);
+			default -> {
+				if (this.context.level() >= FeatureLevel.CACHE_WRITES && this.marks.isCache(service.id())) {
+					this.caches.observe(command, this.context);
+				}
+				yield service.isMissing() ? service.missing()
+						: service.apply(command, forms, session.id(), this.context);
+			}
+		};
 	}
 
 	private Result create(Service service, Command.Create create, long session) {

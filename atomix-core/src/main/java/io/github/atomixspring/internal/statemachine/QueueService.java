@@ -104,29 +104,21 @@ final class QueueService extends PublishingService {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof QueueMessages.Offer offer) {
-			return offer(offer, session, context);
-		}
-		if (command instanceof QueueMessages.Put put) {
-			return put(new Request(session, put.number()), put, context);
-		}
-		if (command instanceof QueueMessages.Poll poll) {
-			return poll(poll.limit(), context);
-		}
-		if (command instanceof QueueMessages.Take take) {
-			return take(new Request(session, take.number()),
+		return switch (command) {
+			case QueueMessages.Offer offer -> offer(offer, session, context);
+			case QueueMessages.Put put -> put(new Request(session, put.number()), put, context);
+			case QueueMessages.Poll poll -> poll(poll.limit(), context);
+			case QueueMessages.Take take -> take(new Request(session, take.number()),
 					take.collects() && context.level() >= FeatureLevel.COLLECTING, context);
-		}
-		if (command instanceof QueueMessages.Settle settle) {
-			Request request = new Request(session, settle.number());
-			this.reserved.remove(request);
-			this.accepted.remove(request);
-			return new Result.Done();
-		}
-		if (command instanceof QueueMessages.Withdraw withdraw) {
-			return withdraw(new Request(session, withdraw.number()), context);
-		}
-		return applyRemoval(command, context);
+			case QueueMessages.Settle settle -> {
+				Request request = new Request(session, settle.number());
+				this.reserved.remove(request);
+				this.accepted.remove(request);
+				yield new Result.Done();
+			}
+			case QueueMessages.Withdraw withdraw -> withdraw(new Request(session, withdraw.number()), context);
+			default -> applyRemoval(command, context);
+		};
 	}
 
 	private Result applyRemoval(Command command, Context context) {
@@ -388,19 +380,13 @@ final class QueueService extends PublishingService {
 
 	@Override
 	Result read(Query query, Context context) {
-		if (query instanceof QueueMessages.Size) {
-			return new Result.Number(this.elements.size());
-		}
-		if (query instanceof Query.Room) {
-			return new Result.Number(room());
-		}
-		if (query instanceof QueueMessages.Contains contains) {
-			return new Result.Flag(containsAll(contains.elements(), context));
-		}
-		if (query instanceof QueueMessages.Page page) {
-			return page(page.after(), page.limit());
-		}
-		return unsupported(query);
+		return switch (query) {
+			case QueueMessages.Size _ -> new Result.Number(this.elements.size());
+			case Query.Room _ -> new Result.Number(room());
+			case QueueMessages.Contains contains -> new Result.Flag(containsAll(contains.elements(), context));
+			case QueueMessages.Page page -> page(page.after(), page.limit());
+			default -> unsupported(query);
+		};
 	}
 
 	private boolean containsAll(List<byte[]> contents, Context context) {

@@ -80,22 +80,19 @@ final class SemaphoreService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof SemaphoreMessages.Acquire acquire) {
-			return acquire(new Request(session, acquire.acquisition()), acquire.permits(), acquire.queue(), context);
-		}
-		if (command instanceof SemaphoreMessages.Release release) {
-			return release(session, release.portions(), context);
-		}
-		if (command instanceof SemaphoreMessages.Withdraw withdraw) {
-			Request request = new Request(session, withdraw.acquisition());
-			long released = (this.waiters.remove(request) != null) ? 0 : take(request, Integer.MAX_VALUE);
-			serve(context);
-			return new Result.Number(released);
-		}
-		if (command instanceof SemaphoreMessages.Resize resize) {
-			return resize(resize.change(), context);
-		}
-		return unsupported(command);
+		return switch (command) {
+			case SemaphoreMessages.Acquire acquire ->
+				acquire(new Request(session, acquire.acquisition()), acquire.permits(), acquire.queue(), context);
+			case SemaphoreMessages.Release release -> release(session, release.portions(), context);
+			case SemaphoreMessages.Withdraw withdraw -> {
+				Request request = new Request(session, withdraw.acquisition());
+				long released = (this.waiters.remove(request) != null) ? 0 : take(request, Integer.MAX_VALUE);
+				serve(context);
+				yield new Result.Number(released);
+			}
+			case SemaphoreMessages.Resize resize -> resize(resize.change(), context);
+			default -> unsupported(command);
+		};
 	}
 
 	private Result acquire(Request request, int permits, boolean queue, Context context) {

@@ -49,18 +49,16 @@ final class SetService extends CellService {
 
 	@Override
 	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
-		if (command instanceof SetMessages.Add add) {
-			return add(add.elements(), forms, add.timeToLive(), context);
-		}
-		if (command instanceof SetMessages.Remove remove) {
-			return removed(resolve(remove.elements(), forms, context), context);
-		}
-		if (command instanceof SetMessages.Retain retain) {
-			TreeSet<Bytes> others = new TreeSet<>(cells().map().keySet());
-			resolve(retain.elements(), forms, context).forEach(others::remove);
-			return removed(others, context);
-		}
-		return unsupported(command);
+		return switch (command) {
+			case SetMessages.Add add -> add(add.elements(), forms, add.timeToLive(), context);
+			case SetMessages.Remove remove -> removed(resolve(remove.elements(), forms, context), context);
+			case SetMessages.Retain retain -> {
+				TreeSet<Bytes> others = new TreeSet<>(cells().map().keySet());
+				resolve(retain.elements(), forms, context).forEach(others::remove);
+				yield removed(others, context);
+			}
+			default -> unsupported(command);
+		};
 	}
 
 	@Override
@@ -107,21 +105,18 @@ final class SetService extends CellService {
 	@Override
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
-		if (query instanceof SetMessages.Get get) {
-			return get(get.elements(), get.forms(), context);
-		}
-		if (query instanceof SetMessages.Contains contains) {
-			return new Result.Flag(map.keySet().containsAll(resolve(contains.elements(), contains.forms(), context)));
-		}
-		if (query instanceof SetMessages.Size) {
-			return new Result.Number(map.size());
-		}
-		if (query instanceof SetMessages.Page page) {
-			byte[] after = page.after();
-			return MapService.page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(),
-					page.limit());
-		}
-		return unsupported(query);
+		return switch (query) {
+			case SetMessages.Get get -> get(get.elements(), get.forms(), context);
+			case SetMessages.Contains contains ->
+				new Result.Flag(map.keySet().containsAll(resolve(contains.elements(), contains.forms(), context)));
+			case SetMessages.Size _ -> new Result.Number(map.size());
+			case SetMessages.Page page -> {
+				byte[] after = page.after();
+				yield MapService.page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(),
+						page.limit());
+			}
+			default -> unsupported(query);
+		};
 	}
 
 }

@@ -51,29 +51,23 @@ public final class SmallParts {
 	}
 
 	private static List<SnapshotPart> divide(SnapshotPart part, int count) {
-		if (part instanceof Cells.Part cells) {
-			return divide(cells.entries().size(), count,
+		return switch (part) {
+			case Cells.Part cells -> divide(cells.entries().size(), count,
 					(from, to) -> new Cells.Part(cells.entries().subList(from, to), slice(cells.forms(), from, to)));
-		}
-		if (part instanceof MultimapService.Part multimap) {
-			// Each item has a form for its key, and one for its value.
-			return divide(multimap.items().size(), count,
-					(from, to) -> new MultimapService.Part(multimap.items().subList(from, to),
-							slice(multimap.forms(), 2 * from, 2 * to)));
-		}
-		if (part instanceof QueueService.Part queue) {
-			return divide(queue.items().size(), count,
+			case MultimapService.Part multimap -> {
+				// Each item has a form for its key, and one for its value.
+				yield divide(multimap.items().size(), count,
+						(from, to) -> new MultimapService.Part(multimap.items().subList(from, to),
+								slice(multimap.forms(), 2 * from, 2 * to)));
+			}
+			case QueueService.Part queue -> divide(queue.items().size(), count,
 					(from, to) -> new QueueService.Part(queue.items().subList(from, to)));
-		}
-		if (part instanceof TaskSnapshot.Tasks queue) {
-			return divide(queue.tasks().size(), count,
+			case TaskSnapshot.Tasks queue -> divide(queue.tasks().size(), count,
 					(from, to) -> new TaskSnapshot.Tasks(queue.tasks().subList(from, to)));
-		}
-		if (part instanceof BusService.Messages bus) {
-			return divide(bus.messages().size(), count,
+			case BusService.Messages bus -> divide(bus.messages().size(), count,
 					(from, to) -> new BusService.Messages(bus.messages().subList(from, to)));
-		}
-		return List.of(part);
+			default -> List.of(part);
+		};
 	}
 
 	private static List<SnapshotPart> divide(int entries, int count, BiFunction<Integer, Integer, SnapshotPart> range) {

@@ -143,94 +143,59 @@ final class TaskService extends Service {
 	}
 
 	private Result perform(Command command, long session, Context context) {
-		if (command instanceof TaskMessages.Submit submit) {
-			TaskMessages.Origin origin = submit.origin();
-			Call call = new Call(null, submit.task(), 0, (origin != null) ? origin.time() : 0, null,
-					(origin != null) ? origin.headers() : null, false);
-			return submit(call, submit.awaited() ? new Request(session, submit.request()) : null, session, context);
-		}
-		if (command instanceof TaskMessages.Schedule schedule) {
-			return submit(new Call(schedule.key(), schedule.task(), schedule.delay(), schedule.dueAt(), null,
-					schedule.headers(), false), null, session, context);
-		}
-		if (command instanceof TaskControlMessages.Add add) {
-			return submit(add.call(), null, session, context);
-		}
-		if (command instanceof OutboxMessages.Forward forward) {
-			return forward(forward.calls(), session, context);
-		}
-		if (command instanceof TaskMessages.Withdraw withdraw) {
-			return new Result.Flag(withdraw(withdraw.key(), Ending.of(Finished.CANCELED, session, context), context));
-		}
-		if (command instanceof TaskMessages.Settle settle) {
-			return new Result.Flag(settle(settle, session, context));
-		}
-		if (command instanceof TaskMessages.Fail fail) {
-			return fail(fail, session, context);
-		}
-		if (command instanceof TaskMessages.Begin begin) {
-			return new Result.Flag(begin(begin.token(), session));
-		}
-		if (command instanceof TaskMessages.Postpone postpone) {
-			return giveBack(postpone.token(), QueuedTask::undelivered, postpone.delay(), postpone.dueAt(), session,
-					context);
-		}
-		if (command instanceof TaskMessages.Excuse excuse) {
-			return giveBack(excuse.token(), QueuedTask::withLastDeliveryExcused, excuse.delay(), excuse.dueAt(),
-					session, context);
-		}
-		if (command instanceof TaskMessages.SetAside aside) {
-			return giveBack(aside.token(),
+		return switch (command) {
+			case TaskMessages.Submit submit -> {
+				TaskMessages.Origin origin = submit.origin();
+				Call call = new Call(null, submit.task(), 0, (origin != null) ? origin.time() : 0, null,
+						(origin != null) ? origin.headers() : null, false);
+				yield submit(call, submit.awaited() ? new Request(session, submit.request()) : null, session, context);
+			}
+			case TaskMessages.Schedule schedule -> submit(new Call(schedule.key(), schedule.task(), schedule.delay(),
+					schedule.dueAt(), null, schedule.headers(), false), null, session, context);
+			case TaskControlMessages.Add add -> submit(add.call(), null, session, context);
+			case OutboxMessages.Forward forward -> forward(forward.calls(), session, context);
+			case TaskMessages.Withdraw withdraw ->
+				new Result.Flag(withdraw(withdraw.key(), Ending.of(Finished.CANCELED, session, context), context));
+			case TaskMessages.Settle settle -> new Result.Flag(settle(settle, session, context));
+			case TaskMessages.Fail fail -> fail(fail, session, context);
+			case TaskMessages.Begin begin -> new Result.Flag(begin(begin.token(), session));
+			case TaskMessages.Postpone postpone -> giveBack(postpone.token(), QueuedTask::undelivered, postpone.delay(),
+					postpone.dueAt(), session, context);
+			case TaskMessages.Excuse excuse -> giveBack(excuse.token(), QueuedTask::withLastDeliveryExcused,
+					excuse.delay(), excuse.dueAt(), session, context);
+			case TaskMessages.SetAside aside -> giveBack(aside.token(),
 					(task) -> (aside.excused() ? task.withLastDeliveryExcused() : task.undelivered())
 						.withBlocker(aside.blocker()),
 					aside.delay(), aside.dueAt(), session, context);
-		}
-		if (command instanceof TaskMessages.Resize resize) {
-			return resize(new Request(session, resize.consumer()), resize.parallelism());
-		}
-		if (command instanceof TaskMessages.Leave leave) {
-			return new Result.Flag(leave(new Request(session, leave.consumer()), leave.begun(), context));
-		}
-		if (command instanceof TaskMessages.Retry retry) {
-			return retry(select(retry.id()), context);
-		}
-		if (command instanceof TaskSurveyMessages.RetryDead retry) {
-			return retry(deadSince(TaskMessages.ALL_DEAD, retry.mark(), retry.count()), context);
-		}
-		if (command instanceof TaskSurveyMessages.DeleteDead delete) {
-			return delete(deadSince(delete.id(), delete.mark(), delete.count()), session, context);
-		}
-		if (command instanceof TaskSurveyMessages.Forget forget) {
-			return mayForget(forget) ? new Result.Number(this.backlog.size()) : new Result.Flag(false);
-		}
-		if (command instanceof TaskMessages.Delete delete) {
-			return delete(select(delete.id()), session, context);
-		}
-		if (command instanceof TaskMessages.CatchUp catchUp) {
-			this.backlog.catchUp(context.node(session), catchUp.now(), context);
-			return new Result.Done();
-		}
-		if (command instanceof DeliveryMessages.Consume consume) {
-			return consume(new Request(session, consume.consumer()), new Consumer(consume.parallelism(), null, null),
-					context);
-		}
-		if (command instanceof TaskControlMessages.ConsumeLimited consume) {
-			return consume(new Request(session, consume.consumer()),
+			case TaskMessages.Resize resize -> resize(new Request(session, resize.consumer()), resize.parallelism());
+			case TaskMessages.Leave leave ->
+				new Result.Flag(leave(new Request(session, leave.consumer()), leave.begun(), context));
+			case TaskMessages.Retry retry -> retry(select(retry.id()), context);
+			case TaskSurveyMessages.RetryDead retry ->
+				retry(deadSince(TaskMessages.ALL_DEAD, retry.mark(), retry.count()), context);
+			case TaskSurveyMessages.DeleteDead delete ->
+				delete(deadSince(delete.id(), delete.mark(), delete.count()), session, context);
+			case TaskSurveyMessages.Forget forget ->
+				mayForget(forget) ? new Result.Number(this.backlog.size()) : new Result.Flag(false);
+			case TaskMessages.Delete delete -> delete(select(delete.id()), session, context);
+			case TaskMessages.CatchUp catchUp -> {
+				this.backlog.catchUp(context.node(session), catchUp.now(), context);
+				yield new Result.Done();
+			}
+			case DeliveryMessages.Consume consume -> consume(new Request(session, consume.consumer()),
+					new Consumer(consume.parallelism(), null, null), context);
+			case TaskControlMessages.ConsumeLimited consume -> consume(new Request(session, consume.consumer()),
 					new Consumer(consume.parallelism(), Limit.of(consume.clusterConcurrency()), null), context);
-		}
-		if (command instanceof TaskControlMessages.Pause pause) {
-			this.paused = pause.paused();
-			return new Result.Done();
-		}
-		if (command instanceof TaskControlMessages.Import batch) {
-			return importAll(batch.tasks(), session, context);
-		}
-		if (command instanceof DeliveryMessages.Cancel cancel) {
-			return new Result.Flag(
+			case TaskControlMessages.Pause pause -> {
+				this.paused = pause.paused();
+				yield new Result.Done();
+			}
+			case TaskControlMessages.Import batch -> importAll(batch.tasks(), session, context);
+			case DeliveryMessages.Cancel cancel -> new Result.Flag(
 					cancel(new Request(session, cancel.consumer()), (token) -> running(token).task(), context));
-		}
-		Result result = this.receipts.apply(command, session, this.knownFrom);
-		return (result != null) ? result : performWithGroups(command, session, context);
+			default -> Objects.requireNonNullElseGet(this.receipts.apply(command, session, this.knownFrom),
+					() -> performWithGroups(command, session, context));
+		};
 	}
 
 	private Result performWithGroups(Command command, long session, Context context) {
@@ -895,25 +860,23 @@ final class TaskService extends Service {
 			}
 			return this.backlog.exports().pageAfter(export.after(), this::wantedTasks, context.time());
 		}
-		if (query instanceof TaskGroupMessages.Size size) {
-			return TaskGroupQueries.size(size, this.backlog, context);
-		}
-		if (query instanceof TaskGroupMessages.Largest largest) {
-			return TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);
-		}
-		if (query instanceof TaskControlMessages.Oldest) {
-			return new Result.Number(Stream.concat(this.running.tasks(), this.backlog.all())
-				.mapToLong(QueuedTask::id)
-				.min()
-				.orElse(Long.MAX_VALUE));
-		}
-		if (query instanceof DeliveryMessages.Content content) {
-			Running assigned = this.running.find(content.token());
-			return new Result.Entries((assigned != null)
-					? List.of(new KeyValue(Bytes.EMPTY.content(), assigned.task().content(), content.token()))
-					: List.of());
-		}
-		return unsupported(query);
+		return switch (query) {
+			case TaskGroupMessages.Size size -> TaskGroupQueries.size(size, this.backlog, context);
+			case TaskGroupMessages.Largest largest ->
+				TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);
+			case TaskControlMessages.Oldest _ ->
+				new Result.Number(Stream.concat(this.running.tasks(), this.backlog.all())
+					.mapToLong(QueuedTask::id)
+					.min()
+					.orElse(Long.MAX_VALUE));
+			case DeliveryMessages.Content content -> {
+				Running assigned = this.running.find(content.token());
+				yield new Result.Entries((assigned != null)
+						? List.of(new KeyValue(Bytes.EMPTY.content(), assigned.task().content(), content.token()))
+						: List.of());
+			}
+			default -> unsupported(query);
+		};
 	}
 
 	private Stream<QueuedTask> wantedTasks() {
@@ -985,25 +948,23 @@ final class TaskService extends Service {
 
 	@Override
 	void restore(SnapshotPart part, Context context) {
-		if (part instanceof Part head) {
-			this.knownFrom = head.knownFrom();
-			this.completed = head.completed();
-			this.paused = head.pause() != null;
-			this.backlog.setAside().restore(head.turns());
-			for (ConsumerEntry entry : head.consumers()) {
-				register(entry.consumer(), new Consumer(entry.parallelism(), entry.limit(), entry.groupLimit()));
+		switch (part) {
+			case Part head -> {
+				this.knownFrom = head.knownFrom();
+				this.completed = head.completed();
+				this.paused = head.pause() != null;
+				this.backlog.setAside().restore(head.turns());
+				for (ConsumerEntry entry : head.consumers()) {
+					register(entry.consumer(), new Consumer(entry.parallelism(), entry.limit(), entry.groupLimit()));
+				}
+				this.ready.addAll(head.ready());
 			}
-			this.ready.addAll(head.ready());
-		}
-		else if (part instanceof TaskSnapshot.Groups groups) {
-			this.backlog.groups().restore(groups);
-			this.backlog.updateTimer(context);
-		}
-		else if (part instanceof TaskSnapshot.GroupTurns turns) {
-			this.backlog.groups().restore(turns);
-		}
-		else {
-			restore((Tasks) part, context);
+			case TaskSnapshot.Groups groups -> {
+				this.backlog.groups().restore(groups);
+				this.backlog.updateTimer(context);
+			}
+			case TaskSnapshot.GroupTurns turns -> this.backlog.groups().restore(turns);
+			default -> restore((Tasks) part, context);
 		}
 	}
 

@@ -76,20 +76,20 @@ final class TopicService extends PublishingService {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		if (command instanceof TopicMessages.Publish publish) {
-			return publish(publish, new Request(session, publish.request()), context);
-		}
-		if (command instanceof TopicMessages.Received received) {
-			settle(session, received.number(), context);
-			return new Result.Number(this.unacknowledged.containsKey(session) ? this.publications.lastKey() : 0);
-		}
-		if (command instanceof TopicMessages.Will will) {
-			this.wills.leave(session, will.message());
-			return new Result.Done();
-		}
-		// A destroyed topic has no subscribers who could have missed anything.
-		Result result = this.receipts.apply(command, session, Long.MIN_VALUE);
-		return (result != null) ? result : unsupported(command);
+		return switch (command) {
+			case TopicMessages.Publish publish -> publish(publish, new Request(session, publish.request()), context);
+			case TopicMessages.Received received -> {
+				settle(session, received.number(), context);
+				yield new Result.Number(this.unacknowledged.containsKey(session) ? this.publications.lastKey() : 0);
+			}
+			case TopicMessages.Will will -> {
+				this.wills.leave(session, will.message());
+				yield new Result.Done();
+			}
+			// A destroyed topic has no subscribers who could have missed anything.
+			default -> Objects.requireNonNullElseGet(this.receipts.apply(command, session, Long.MIN_VALUE),
+					() -> unsupported(command));
+		};
 	}
 
 	private Result publish(TopicMessages.Publish publish, Request request, Context context) {

@@ -63,22 +63,14 @@ public final class ObjectGraphs {
 	}
 
 	private static Stream<?> parts(Object value, Function<Object, Stream<?>> fields) {
-		if (value instanceof Collection<?> elements) {
-			return elements.stream();
-		}
-		if (value instanceof Map<?, ?> map) {
-			return Stream.concat(map.values().stream(), map.keySet().stream());
-		}
-		if (value instanceof Object[] elements) {
-			return Arrays.stream(elements);
-		}
-		if (value instanceof Map.Entry<?, ?> entry) {
-			return Stream.of(entry.getKey(), entry.getValue());
-		}
-		if (value instanceof AtomicReference<?> reference) {
-			return Stream.ofNullable(reference.get());
-		}
-		return (value instanceof Optional<?> optional) ? optional.stream() : fields.apply(value);
+		return switch (value) {
+			case Collection<?> elements -> elements.stream();
+			case Map<?, ?> map -> Stream.concat(map.values().stream(), map.keySet().stream());
+			case Object[] elements -> Arrays.stream(elements);
+			case Map.Entry<?, ?> entry -> Stream.of(entry.getKey(), entry.getValue());
+			case AtomicReference<?> reference -> Stream.ofNullable(reference.get());
+			default -> (value instanceof Optional<?> optional) ? optional.stream() : fields.apply(value);
+		};
 	}
 
 }

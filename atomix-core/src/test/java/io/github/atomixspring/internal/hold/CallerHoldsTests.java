@@ -147,7 +147,8 @@ class CallerHoldsTests {
 
 	@Test
 	void holdForSharedDataDoesNotFenceTransactions() {
-		Hold hold = new Hold(Hold.TASK, "mails/1", new Hold.Origin(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, 0)) {
+		Hold hold = new Hold(Hold.TASK, "mails/1",
+				new Hold.Origin(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, 0)) {
 
 			@Override
 			public boolean isHeld() {

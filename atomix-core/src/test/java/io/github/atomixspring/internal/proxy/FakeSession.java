@@ -145,7 +145,11 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	 * @return the number
 	 */
 	public int subscriptions() {
-		return this.handlers.entrySet().stream().filter((entry) -> entry.getKey() instanceof PrimitiveId).mapToInt((entry) -> entry.getValue().size()).sum();
+		return this.handlers.entrySet()
+			.stream()
+			.filter((entry) -> entry.getKey() instanceof PrimitiveId)
+			.mapToInt((entry) -> entry.getValue().size())
+			.sum();
 	}
 
 	/**

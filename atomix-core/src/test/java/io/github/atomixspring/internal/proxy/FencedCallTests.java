@@ -377,7 +377,8 @@ class FencedCallTests {
 	void boundHoldIsNotToldToUnlock() {
 		this.lock.lock();
 		Hold lock = Hold.of(this.lock);
-		try (Registration bound = CallerHolds.bind(List.of(Hold.on(lock, "job", "report", lock.token(), () -> true)), null)) {
+		try (Registration bound = CallerHolds.bind(List.of(Hold.on(lock, "job", "report", lock.token(), () -> true)),
+				null)) {
 			force();
 			assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> this.data.number.set(2))
 				.withMessageContaining("job 'report'")

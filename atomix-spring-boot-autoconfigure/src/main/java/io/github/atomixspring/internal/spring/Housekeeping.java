@@ -18,17 +18,13 @@ package io.github.atomixspring.internal.spring;
 
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Marks the calls to the cluster that Atomix makes for itself, so that they begin no
  * traces. Neither the thread nor the primitive tells them from those of the application.
  */
 public final class Housekeeping {
 
-	private static final ThreadLocal<@Nullable Boolean> running = new ThreadLocal<>();
+	private static final ScopedValue<Boolean> running = ScopedValue.newInstance();
 
 	private Housekeeping() {
 	}
@@ -37,19 +33,15 @@ public final class Housekeeping {
 	 * Marks the current thread while it makes some calls.
 	 */
 	public static <T> T call(Supplier<T> calls) {
-		try (Registration marked = ThreadLocals.bind(running, true)) {
-			return calls.get();
-		}
+		return ScopedValue.where(running, true).call(calls::get);
 	}
 
 	public static void run(Runnable calls) {
-		try (Registration marked = ThreadLocals.bind(running, true)) {
-			calls.run();
-		}
+		ScopedValue.where(running, true).run(calls);
 	}
 
 	public static boolean isCurrent() {
-		return running.get() != null;
+		return running.isBound();
 	}
 
 }

@@ -18,10 +18,6 @@ package io.github.atomixspring.spring.actuate;
 
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Carries the option {@code clearCaches} of a request to its restore. The endpoint's
  * method cannot gain a parameter, since JMX clients, subclasses and security advice rely
@@ -29,19 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClearCachesOption {
 
-	private static final ThreadLocal<@Nullable Boolean> requested = new ThreadLocal<>();
+	private static final ScopedValue<Boolean> requested = ScopedValue.newInstance();
 
 	private ClearCachesOption() {
 	}
 
 	static <T> T callWith(boolean clearCaches, Supplier<T> operation) {
-		try (Registration bound = ThreadLocals.bind(requested, clearCaches)) {
-			return operation.get();
-		}
+		return ScopedValue.where(requested, clearCaches).call(operation::get);
 	}
 
 	static boolean isSet() {
-		return Boolean.TRUE.equals(requested.get());
+		return requested.orElse(false);
 	}
 
 }

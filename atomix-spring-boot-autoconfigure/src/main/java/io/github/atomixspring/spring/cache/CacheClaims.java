@@ -215,7 +215,8 @@ final class CacheClaims {
 	// loader.
 	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock, Duration timeout) {
 		// Other callers share the load, so one who cancels must not end the wait.
-		return StrictWaits.call(true, () -> timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout)).copy();
+		return StrictWaits.call(true, () -> timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout))
+			.copy();
 	}
 
 	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited,

@@ -68,24 +68,26 @@ final class CacheOperations {
 		if (!namesBean(operation)) {
 			return operation;
 		}
-		if (operation instanceof CacheableOperation cacheable) {
-			CacheableOperation.Builder builder = new CacheableOperation.Builder();
-			builder.setUnless((cacheable.getUnless() != null) ? cacheable.getUnless() : "");
-			builder.setSync(cacheable.isSync());
-			return copy(operation, builder);
-		}
-		if (operation instanceof CachePutOperation put) {
-			CachePutOperation.Builder builder = new CachePutOperation.Builder();
-			builder.setUnless((put.getUnless() != null) ? put.getUnless() : "");
-			return copy(operation, builder);
-		}
-		if (operation instanceof CacheEvictOperation evict) {
-			CacheEvictOperation.Builder builder = new CacheEvictOperation.Builder();
-			builder.setCacheWide(evict.isCacheWide());
-			builder.setBeforeInvocation(evict.isBeforeInvocation());
-			return copy(operation, builder);
-		}
-		return operation;
+		return switch (operation) {
+			case CacheableOperation cacheable -> {
+				CacheableOperation.Builder builder = new CacheableOperation.Builder();
+				builder.setUnless((cacheable.getUnless() != null) ? cacheable.getUnless() : "");
+				builder.setSync(cacheable.isSync());
+				yield copy(operation, builder);
+			}
+			case CachePutOperation put -> {
+				CachePutOperation.Builder builder = new CachePutOperation.Builder();
+				builder.setUnless((put.getUnless() != null) ? put.getUnless() : "");
+				yield copy(operation, builder);
+			}
+			case CacheEvictOperation evict -> {
+				CacheEvictOperation.Builder builder = new CacheEvictOperation.Builder();
+				builder.setCacheWide(evict.isCacheWide());
+				builder.setBeforeInvocation(evict.isBeforeInvocation());
+				yield copy(operation, builder);
+			}
+			default -> operation;
+		};
 	}
 
 	private static CacheOperation copy(CacheOperation operation, CacheOperation.Builder builder) {

@@ -93,7 +93,9 @@ final class CacheTransactions<K, E> {
 	 */
 	private @Nullable PendingChanges<K, E> find() {
 		OpenTransaction transaction = (this.open.get() > 0 && isActive()) ? OpenTransaction.find() : null;
-		return (transaction != null && transaction.part(this, Part.class) instanceof CacheTransactions<?, ?>.Binding binding && !binding.ended) ? own(binding) : null;
+		return (transaction != null
+				&& transaction.part(this, Part.class) instanceof CacheTransactions<?, ?>.Binding binding
+				&& !binding.ended) ? own(binding) : null;
 	}
 
 	// Each cache attaches its part under its own key.

@@ -144,7 +144,8 @@ public final class ReadScopes implements BeanPostProcessor {
 		// Another listener may already read before ours hears that it has begun.
 		@Override
 		public void beforeBegin(OpenTransaction transaction) {
-			if (!transaction.status().isNested() && transaction.part(Began.class) == null && this.scopes.now() instanceof Long now) {
+			if (!transaction.status().isNested() && transaction.part(Began.class) == null
+					&& this.scopes.now() instanceof Long now) {
 				transaction.attach(new Began(transaction, now));
 			}
 		}

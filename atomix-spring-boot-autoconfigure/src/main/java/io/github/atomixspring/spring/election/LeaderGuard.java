@@ -159,8 +159,9 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		}
 
 		private @Nullable Object proceedUntilRevoked(Invoker call) throws Throwable {
-			WorkScope scope = new WorkScope(Hold.on(null, Hold.ELECTION, this.guard.election, this.argument.term(),
-					this.argument::isLeader), Protection.CURRENT_ROWS);
+			WorkScope scope = new WorkScope(
+					Hold.on(null, Hold.ELECTION, this.guard.election, this.argument.term(), this.argument::isLeader),
+					Protection.CURRENT_ROWS);
 			Object result;
 			try (Registration listener = this.argument.addRevocationListener(() -> scope.giveUp(Reason.REVOCATION))) {
 				result = scope.run(call);

@@ -131,7 +131,8 @@ final class CommitCheck implements Part {
 		@Override
 		public void afterBegin(OpenTransaction transaction) {
 			if (!transaction.status().isReadOnly()) {
-				transaction.attach(new CommitCheck(transaction, CallerHolds.boundWith(this.transactions.manualLocks())));
+				transaction
+					.attach(new CommitCheck(transaction, CallerHolds.boundWith(this.transactions.manualLocks())));
 			}
 		}
 

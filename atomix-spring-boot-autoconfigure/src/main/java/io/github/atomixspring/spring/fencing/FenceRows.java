@@ -205,7 +205,8 @@ final class FenceRows {
 		 * a leader would wait for the one that creates its row again.
 		 */
 		boolean isKeptLonger() {
-			return this.key.startsWith(Hold.LOCK + ":") && (this.fence.isFromApplication() || this.fence.is(Hold.ELECTION));
+			return this.key.startsWith(Hold.LOCK + ":")
+					&& (this.fence.isFromApplication() || this.fence.is(Hold.ELECTION));
 		}
 
 	}

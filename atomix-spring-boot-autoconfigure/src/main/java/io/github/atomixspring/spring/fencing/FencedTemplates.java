@@ -72,8 +72,8 @@ final class FencedTemplates implements BeanPostProcessor {
 		// A data source that lends a single connection would not recognize it behind a
 		// proxy, and close it.
 		return (dataSource) -> (dataSource instanceof SmartDataSource || dataSource instanceof FencedStatements)
-				? dataSource
-				: new FencedStatements(dataSource, () -> CallerHolds.boundWith(manual.manualLocks()), tables::statementsOf);
+				? dataSource : new FencedStatements(dataSource, () -> CallerHolds.boundWith(manual.manualLocks()),
+						tables::statementsOf);
 	}
 
 	// Before a test makes a spy of it. Unlike a template in a field, the bean is shared

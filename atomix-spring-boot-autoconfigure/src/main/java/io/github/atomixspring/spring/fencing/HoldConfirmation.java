@@ -67,8 +67,7 @@ final class HoldConfirmation {
 	 */
 	void check(Hold fence, long clock, LongSupplier deleted) {
 		boolean lock = fence.is(Hold.LOCK);
-		if (!(lock || fence.is(Hold.TASK))
-				|| (!fence.isFromApplication() && this.last.covers(clock, fence.token()))) {
+		if (!(lock || fence.is(Hold.TASK)) || (!fence.isFromApplication() && this.last.covers(clock, fence.token()))) {
 			return;
 		}
 		Atomix node = this.atomix.get();

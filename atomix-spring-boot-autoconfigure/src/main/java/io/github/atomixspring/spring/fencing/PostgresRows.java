@@ -279,8 +279,7 @@ final class PostgresRows {
 			String key = this.tokens.keySet().iterator().next();
 			// A former holder shares the row, so that it is rejected without a wait.
 			if (!(gated && sentTokens.areNew(this.tokens) && this.tokens.size() == 1 && !this.fence.is(Hold.ELECTION)
-					&& !this.fence.isFromApplication() && this.fence.isHeld()
-					&& this.marks.gateOf(key) != 0)) {
+					&& !this.fence.isFromApplication() && this.fence.isHeld() && this.marks.gateOf(key) != 0)) {
 				values.addAll(values(this.fence.is(Hold.ELECTION)));
 				return sendTogether(this.runner, timeout, prelude + "; " + sql(UNLESS_SERIALIZABLE, gated), values);
 			}

@@ -42,7 +42,8 @@ public class StaleTokenException extends AtomixException {
 
 	static void requireHeldForStatement(Hold fence) {
 		if (!fence.isHeld()) {
-			throw withAdvice(fence, "The statement under the " + fence + " was not run: this instance no longer holds it");
+			throw withAdvice(fence,
+					"The statement under the " + fence + " was not run: this instance no longer holds it");
 		}
 	}
 

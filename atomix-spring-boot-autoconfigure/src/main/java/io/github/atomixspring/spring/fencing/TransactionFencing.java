@@ -94,7 +94,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		// The database counts from its last statement, after which this thread may stall.
 		long begun = Schedulers.fallback().nanoTime();
 		transaction.begin();
-		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder && open.part(CommitCheck.class) instanceof CommitCheck check) {
+		if (transaction.hasRows() && resource() instanceof ConnectionHolder holder
+				&& open.part(CommitCheck.class) instanceof CommitCheck check) {
 			check.begunEarly(new EarlyBegin(fences.getLast(), holder.getConnection(), this.mayUseJpa, begun));
 		}
 		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(manualLocks);

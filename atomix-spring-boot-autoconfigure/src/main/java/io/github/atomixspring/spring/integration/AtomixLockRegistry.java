@@ -163,14 +163,15 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Forgets the locks whose time to live has expired, and that were never unlocked. A thread
-	 * also does that by itself when it has many of them. A late
-	 * {@code unlock()} then throws {@link IllegalMonitorStateException}.
+	 * Forgets the locks whose time to live has expired, and that were never unlocked. A
+	 * thread also does that by itself when it has many of them. A late {@code unlock()}
+	 * then throws {@link IllegalMonitorStateException}.
 	 * @param age how many milliseconds ago they must have expired
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
-		long moment = Schedulers.of(this.atomix).nanoTime() - TimeUnit.MILLISECONDS.toNanos(Math.min(age, RegistryHold.MAX_TIME_TO_LIVE.toMillis()));
+		long moment = Schedulers.of(this.atomix).nanoTime()
+				- TimeUnit.MILLISECONDS.toNanos(Math.min(age, RegistryHold.MAX_TIME_TO_LIVE.toMillis()));
 		this.forgotten.updateAndGet((before) -> (before == null || moment - before > 0) ? moment : before);
 	}
 

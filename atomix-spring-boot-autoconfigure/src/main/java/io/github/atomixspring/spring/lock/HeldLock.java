@@ -96,7 +96,8 @@ public final class HeldLock {
 	 */
 	public static HeldLock allOf(List<HeldLock> locks) {
 		Assert.notEmpty(locks, "'locks' must not be empty");
-		return (locks.size() == 1) ? locks.getFirst() : new HeldLock(locks.stream().flatMap((lock) -> lock.holds.stream()).toList());
+		return (locks.size() == 1) ? locks.getFirst()
+				: new HeldLock(locks.stream().flatMap((lock) -> lock.holds.stream()).toList());
 	}
 
 	/**
@@ -121,7 +122,8 @@ public final class HeldLock {
 	 * @return the locks, in the order of their acquisition
 	 */
 	public List<HeldLock> locks() {
-		return (this.holds.size() == 1) ? List.of(this) : this.holds.stream().map((hold) -> new HeldLock(List.of(hold))).toList();
+		return (this.holds.size() == 1) ? List.of(this)
+				: this.holds.stream().map((hold) -> new HeldLock(List.of(hold))).toList();
 	}
 
 	/**

@@ -92,7 +92,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		LockedEntities entities = new LockedEntities(method.describe(), method.annotation().refreshEntities());
 		entities.prepare(beanFactory());
 		entities.expectLocks();
-		return new LockedMethod(method, name, maxWait, lease, entities, this::isSeparate, this::beginsWritingTransaction, this.atomix, this.queue);
+		return new LockedMethod(method, name, maxWait, lease, entities, this::isSeparate,
+				this::beginsWritingTransaction, this.atomix, this.queue);
 	}
 
 	@Override

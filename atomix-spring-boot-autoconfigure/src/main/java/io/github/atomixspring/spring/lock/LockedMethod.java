@@ -65,7 +65,8 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @hidden
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
-		LockedEntities entities, Predicate<MethodInvocation> separate, Predicate<MethodInvocation> beginsTransaction, Supplier<Atomix> atomix, LockQueue queue) {
+		LockedEntities entities, Predicate<MethodInvocation> separate, Predicate<MethodInvocation> beginsTransaction,
+		Supplier<Atomix> atomix, LockQueue queue) {
 
 	/**
 	 * Calls the method under its locks.
@@ -117,7 +118,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	private LockedMethod withWait(Duration wait) {
-		return new LockedMethod(this.guarded, this.name, wait, this.lease, this.entities, this.separate, this.beginsTransaction, this.atomix, this.queue);
+		return new LockedMethod(this.guarded, this.name, wait, this.lease, this.entities, this.separate,
+				this.beginsTransaction, this.atomix, this.queue);
 	}
 
 	long nanoTime() {

@@ -64,7 +64,8 @@ final class LockedTransaction implements Part {
 			return null;
 		}
 		OpenTransaction open = OpenTransaction.current();
-		return Objects.requireNonNullElseGet(open.part(LockedTransaction.class), () -> open.attach(new LockedTransaction(open)));
+		return Objects.requireNonNullElseGet(open.part(LockedTransaction.class),
+				() -> open.attach(new LockedTransaction(open)));
 	}
 
 	@Override

@@ -62,7 +62,8 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, Boo
 		if (this.fenced && entry != Entry.REENTERED) {
 			FormerHolders.await(locks, this.beginsTransaction);
 		}
-		Registration work = this.entities.refresh(entry, this.arguments, this.separate, () -> OpenTransaction.failure());
+		Registration work = this.entities.refresh(entry, this.arguments, this.separate,
+				() -> OpenTransaction.failure());
 		// Only now, since the next call would reenter a kept lock, and skip these steps.
 		if (transaction != null) {
 			transaction.keep(locks);

@@ -23,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.internal.runtime.ThreadLocals;
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,7 @@ final class RunningCalls {
 
 	private final CompletableFuture<Void> idle = new CompletableFuture<>();
 
-	private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
+	private final ScopedValue<Call> current = ScopedValue.newInstance();
 
 	private final Set<Call> running = new HashSet<>();
 
@@ -63,7 +61,7 @@ final class RunningCalls {
 	 * wait for itself and does not count
 	 */
 	CompletableFuture<Void> close() {
-		Call own = this.current.get();
+		Call own = (this.current.isBound()) ? this.current.get() : null;
 		boolean empty;
 		synchronized (this.lock) {
 			this.closed = true;
@@ -114,9 +112,7 @@ final class RunningCalls {
 		 * Runs a part of the call on this thread.
 		 */
 		void run(Runnable part) {
-			try (Registration bound = ThreadLocals.bind(RunningCalls.this.current, this)) {
-				part.run();
-			}
+			ScopedValue.where(RunningCalls.this.current, this).run(part);
 		}
 
 		/**

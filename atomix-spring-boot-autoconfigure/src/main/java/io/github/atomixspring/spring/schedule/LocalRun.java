@@ -90,8 +90,8 @@ final class LocalRun implements JobRun {
 		this.lock = lock;
 		this.scheduler = scheduler;
 		this.finish = finish;
-		this.scope = new WorkScope(
-				Hold.on(Hold.of(lock), "job", job.name(), execution.fencingToken(), this::isHeld), EnumSet.allOf(Protection.class), () -> CallerHolds.bindView(this), record);
+		this.scope = new WorkScope(Hold.on(Hold.of(lock), "job", job.name(), execution.fencingToken(), this::isHeld),
+				EnumSet.allOf(Protection.class), () -> CallerHolds.bindView(this), record);
 		if (job.settings().retries().pauseAfter(1) != null) {
 			this.scope.markRepeatable();
 		}

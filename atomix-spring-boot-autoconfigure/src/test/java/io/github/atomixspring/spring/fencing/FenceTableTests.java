@@ -567,7 +567,8 @@ class FenceTableTests {
 	 * Binds a fence as if the cluster had granted it to this process.
 	 */
 	static Registration grant(Fence fence) {
-		return new WorkScope(Hold.on(null, fence.kind(), fence.name(), fence.token(), fence.held()), Protection.FENCING).bind();
+		return new WorkScope(Hold.on(null, fence.kind(), fence.name(), fence.token(), fence.held()), Protection.FENCING)
+			.bind();
 	}
 
 }

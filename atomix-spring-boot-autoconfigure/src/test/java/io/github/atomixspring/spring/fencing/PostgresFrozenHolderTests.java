@@ -303,7 +303,8 @@ class PostgresFrozenHolderTests {
 	}
 
 	private static void run(TransactionTemplate template, Fence fence, Runnable work) {
-		try (Registration bound = (fence.held() instanceof Delivery task) ? task.bind(fence) : FenceTableTests.grant(fence)) {
+		try (Registration bound = (fence.held() instanceof Delivery task) ? task.bind(fence)
+				: FenceTableTests.grant(fence)) {
 			template.executeWithoutResult((status) -> work.run());
 		}
 	}

@@ -87,17 +87,13 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 	public static BackupReply failed(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
 		int outcome = UNKNOWN;
-		if (cause instanceof InsufficientStorageException) {
-			outcome = NO_ROOM;
-		}
-		else if (cause instanceof InsufficientMemoryException) {
-			outcome = NO_MEMORY;
-		}
-		else if (cause instanceof BackupException) {
-			outcome = REFUSED;
-		}
-		else if (cause instanceof AtomixException && !(cause instanceof UnknownOutcomeException)) {
-			outcome = AGAIN;
+		switch (cause) {
+			case InsufficientStorageException _ -> outcome = NO_ROOM;
+			case InsufficientMemoryException _ -> outcome = NO_MEMORY;
+			case BackupException _ -> outcome = REFUSED;
+			case AtomixException _ when !(cause instanceof UnknownOutcomeException) -> outcome = AGAIN;
+			default -> {
+			}
 		}
 		return new BackupReply(outcome, ChangeReply.printable(String.valueOf(cause.getMessage())), 0, 0, 0);
 	}

@@ -88,21 +88,17 @@ public final class MessageDelays {
 	}
 
 	private @Nullable Message describe(@Nullable Object message) {
-		if (message instanceof AppendEntriesRequestProto request) {
-			return describe(request.getServerRequest().getRequestorId(),
+		return switch (message) {
+			case AppendEntriesRequestProto request -> describe(request.getServerRequest().getRequestorId(),
 					(request.getEntriesCount() > 0) ? Message.Type.APPEND : Message.Type.HEARTBEAT, false);
-		}
-		if (message instanceof AppendEntriesReplyProto reply) {
-			return describe(reply.getServerReply().getRequestorId(),
+			case AppendEntriesReplyProto reply -> describe(reply.getServerReply().getRequestorId(),
 					(reply.getIsHearbeat()) ? Message.Type.HEARTBEAT : Message.Type.APPEND, true);
-		}
-		if (message instanceof InstallSnapshotRequestProto request) {
-			return describe(request.getServerRequest().getRequestorId(), Message.Type.SNAPSHOT, false);
-		}
-		if (message instanceof InstallSnapshotReplyProto reply) {
-			return describe(reply.getServerReply().getRequestorId(), Message.Type.SNAPSHOT, true);
-		}
-		return null;
+			case InstallSnapshotRequestProto request ->
+				describe(request.getServerRequest().getRequestorId(), Message.Type.SNAPSHOT, false);
+			case InstallSnapshotReplyProto reply ->
+				describe(reply.getServerReply().getRequestorId(), Message.Type.SNAPSHOT, true);
+			default -> null;
+		};
 	}
 
 	/**

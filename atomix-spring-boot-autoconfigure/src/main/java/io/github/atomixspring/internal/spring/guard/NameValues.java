@@ -128,17 +128,13 @@ final class NameValues implements TypeConverter {
 	}
 
 	private static Object normalizeTime(Object value) {
-		if (value instanceof OffsetDateTime || value instanceof ChronoZonedDateTime) {
-			return Instant.from((TemporalAccessor) value);
-		}
-		if (value instanceof OffsetTime time) {
-			return time.withOffsetSameInstant(ZoneOffset.UTC);
-		}
-		// The date and the time of JDBC are local ones, which have no instant.
-		if (value instanceof Date date && !(date instanceof java.sql.Date || date instanceof java.sql.Time)) {
-			return date.toInstant();
-		}
-		return (value instanceof Calendar calendar) ? calendar.toInstant() : value;
+		return switch (value) {
+			case OffsetDateTime _, ChronoZonedDateTime _ -> Instant.from((TemporalAccessor) value);
+			case OffsetTime time -> time.withOffsetSameInstant(ZoneOffset.UTC);
+			// The date and the time of JDBC are local ones, which have no instant.
+			case Date date when !(date instanceof java.sql.Date || date instanceof java.sql.Time) -> date.toInstant();
+			default -> (value instanceof Calendar calendar) ? calendar.toInstant() : value;
+		};
 	}
 
 	private static String withoutIdentity(String text, Object value) {

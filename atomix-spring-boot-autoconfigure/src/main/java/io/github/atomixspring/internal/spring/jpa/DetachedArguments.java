@@ -50,7 +50,8 @@ record DetachedArguments(String user, Set<Object> entities, @Nullable DetachedAr
 	 * @param beans has the persistence units
 	 * @return what the same thread closes when the call has ended
 	 */
-	static Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans, Supplier<@Nullable BooleanSupplier> transaction) {
+	static Registration guard(String user, @Nullable Object[] arguments, BeanFactory beans,
+			Supplier<@Nullable BooleanSupplier> transaction) {
 		Set<Object> entities = EntityArguments.findUnmanaged(arguments);
 		if (!entities.isEmpty()) {
 			for (EntityManagerFactory unit : beans.getBeanProvider(EntityManagerFactory.class)) {

@@ -147,7 +147,8 @@ public final class LockedEntities {
 	 * failed, or null if it has none
 	 * @return what the same thread closes when the work has ended
 	 */
-	public Registration refresh(Entry entry, @Nullable Object[] arguments, boolean separate, Supplier<@Nullable BooleanSupplier> transaction) {
+	public Registration refresh(Entry entry, @Nullable Object[] arguments, boolean separate,
+			Supplier<@Nullable BooleanSupplier> transaction) {
 		if (!this.enabled) {
 			return () -> {
 			};
@@ -173,7 +174,8 @@ public final class LockedEntities {
 		};
 	}
 
-	private @Nullable Registration guard(@Nullable Object[] arguments, Supplier<@Nullable BooleanSupplier> transaction) {
+	private @Nullable Registration guard(@Nullable Object[] arguments,
+			Supplier<@Nullable BooleanSupplier> transaction) {
 		BeanFactory beans = this.units;
 		if (beans == null || !Libraries.HIBERNATE) {
 			return null;
@@ -218,7 +220,8 @@ public final class LockedEntities {
 	}
 
 	static boolean isUnderLock() {
-		return CallerHolds.view(Scope.class) != null || CallerHolds.acquired().stream().anyMatch(Hold::refreshesEntities);
+		return CallerHolds.view(Scope.class) != null
+				|| CallerHolds.acquired().stream().anyMatch(Hold::refreshesEntities);
 	}
 
 	/**

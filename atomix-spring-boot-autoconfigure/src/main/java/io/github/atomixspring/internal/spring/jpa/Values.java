@@ -140,17 +140,17 @@ record Values(SessionFactoryImplementor factory) {
 		if (value == null || value == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
 			return value;
 		}
-		if (type instanceof BasicType) {
-			return copy(type, value);
-		}
-		if (type instanceof ComponentType embedded) {
-			return copyWithoutEntities(embedded.getSubtypes(), embedded.getPropertyValues(value));
-		}
-		if (type instanceof EntityType association) {
-			EntityPersister target = association.getAssociatedEntityPersister(this.factory);
-			return copyWithoutEntities(target.getIdentifierType(), id(target, value));
-		}
-		return (type.isCollectionType()) ? List.of() : (type.isAnyType()) ? reference(value) : copy(type, value);
+		return switch (type) {
+			case BasicType _ -> copy(type, value);
+			case ComponentType embedded ->
+				copyWithoutEntities(embedded.getSubtypes(), embedded.getPropertyValues(value));
+			case EntityType association -> {
+				EntityPersister target = association.getAssociatedEntityPersister(this.factory);
+				yield copyWithoutEntities(target.getIdentifierType(), id(target, value));
+			}
+			default ->
+				(type.isCollectionType()) ? List.of() : (type.isAnyType()) ? reference(value) : copy(type, value);
+		};
 	}
 
 	@Nullable Object[] copyWithoutEntities(Type[] types, @Nullable Object[] values) {

@@ -129,25 +129,24 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 	}
 
 	private void advance(ApplicationEvent event) {
-		if (event instanceof ApplicationStartedEvent && !this.lateActions.isEmpty()) {
-			this.timer.set(this.scheduler.schedule(LATE_AFTER.toNanos(), () -> {
-				synchronized (this.lock) {
-					this.lateActions.forEach(Runnable::run);
+		switch (event) {
+			case ApplicationStartedEvent _ when !this.lateActions.isEmpty() ->
+				this.timer.set(this.scheduler.schedule(LATE_AFTER.toNanos(), () -> {
+					synchronized (this.lock) {
+						this.lateActions.forEach(Runnable::run);
+					}
+				}));
+			case ApplicationReadyEvent _ -> this.runnersReturned = true;
+			case ContextClosedEvent _, ApplicationFailedEvent _ -> stopTimer();
+			default -> {
+				if (!this.context.isClosed() && endsTheStart(event)) {
+					stopTimer();
+					while (!this.readyActions.isEmpty()) {
+						this.readyActions.remove(0).run();
+					}
+					this.ready.complete(null);
 				}
-			}));
-		}
-		else if (event instanceof ApplicationReadyEvent) {
-			this.runnersReturned = true;
-		}
-		else if (event instanceof ContextClosedEvent || event instanceof ApplicationFailedEvent) {
-			stopTimer();
-		}
-		else if (!this.context.isClosed() && endsTheStart(event)) {
-			stopTimer();
-			while (!this.readyActions.isEmpty()) {
-				this.readyActions.remove(0).run();
 			}
-			this.ready.complete(null);
 		}
 	}
 

@@ -86,7 +86,8 @@ final class TransactionCalls implements Part {
 	}
 
 	private static TransactionCalls of(OpenTransaction open) {
-		return Objects.requireNonNullElseGet(open.part(TransactionCalls.class), () -> open.attach(new TransactionCalls(open)));
+		return Objects.requireNonNullElseGet(open.part(TransactionCalls.class),
+				() -> open.attach(new TransactionCalls(open)));
 	}
 
 	/**
@@ -114,7 +115,12 @@ final class TransactionCalls implements Part {
 	 * Returns the transaction of the calling thread that has claimed a key, or null.
 	 */
 	static @Nullable TransactionCalls withClaim(PendingCalls.Key key) {
-		return OpenTransaction.all(TransactionCalls.class).reversed().stream().filter((open) -> open.claims.containsKey(key)).findFirst().orElse(null);
+		return OpenTransaction.all(TransactionCalls.class)
+			.reversed()
+			.stream()
+			.filter((open) -> open.claims.containsKey(key))
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**

@@ -168,7 +168,8 @@ public final class OpenTransaction {
 
 	/**
 	 * Puts this record on the stack of its thread, unless it is there.
-	 * @param ownCallbacks whether the callbacks that are active belong to this transaction
+	 * @param ownCallbacks whether the callbacks that are active belong to this
+	 * transaction
 	 */
 	void enter(boolean ownCallbacks) {
 		if (this.thread.push(this) && ownCallbacks) {
@@ -356,9 +357,9 @@ public final class OpenTransaction {
 
 	/**
 	 * The order in which the parts of a transaction are called. The first three come
-	 * before the application's callbacks, which may submit, read and publish. The last two
-	 * come after those that have an order. So no lock is released before the caches have
-	 * dropped what was changed under it.
+	 * before the application's callbacks, which may submit, read and publish. The last
+	 * two come after those that have an order. So no lock is released before the caches
+	 * have dropped what was changed under it.
 	 */
 	public enum Stage {
 

@@ -99,8 +99,8 @@ public final class SilentRollbacks {
 			Collection<Object> bound = TransactionSynchronizationManager.getResourceMap().values();
 			// An outer transaction on another database has its own outcome.
 			if (WorkThread.innermost() instanceof OpenTransaction open
-					&& open.status().getTransaction() instanceof JdbcTransactionObjectSupport own && own.hasConnectionHolder()
-					&& bound.contains(own.getConnectionHolder())) {
+					&& open.status().getTransaction() instanceof JdbcTransactionObjectSupport own
+					&& own.hasConnectionHolder() && bound.contains(own.getConnectionHolder())) {
 				return hasFailed(own.getConnectionHolder());
 			}
 			return bound.stream()

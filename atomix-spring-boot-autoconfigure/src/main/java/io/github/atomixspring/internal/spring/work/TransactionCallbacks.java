@@ -203,7 +203,8 @@ final class TransactionCallbacks implements TransactionSynchronization {
 	}
 
 	// The manager's listener is only told after the application's callbacks, which can
-	// take long. Spring also calls this for a part of a JTA transaction that is still open.
+	// take long. Spring also calls this for a part of a JTA transaction that is still
+	// open.
 	@Override
 	public void afterCommit() {
 		this.transaction.thread().ended(this.transaction, true);

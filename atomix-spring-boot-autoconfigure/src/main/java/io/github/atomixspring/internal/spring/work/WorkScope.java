@@ -153,7 +153,8 @@ public final class WorkScope {
 			this.bindings.add(binding);
 		}
 		Registration bound = this.context.get();
-		Registration held = (has(Protection.FENCING)) ? CallerHolds.bind(List.of(this.hold), null) : CallerHolds.bindForSharedData(this.hold);
+		Registration held = (has(Protection.FENCING)) ? CallerHolds.bind(List.of(this.hold), null)
+				: CallerHolds.bindForSharedData(this.hold);
 		return () -> {
 			try (bound; held) {
 				this.bindings.remove(binding);
@@ -209,8 +210,7 @@ public final class WorkScope {
 		ensureNotGivenUp();
 		if (!this.hold.isHeld()) {
 			this.refused = true;
-			throw new AtomixException(
-					"The method is not called, because this instance no longer holds the " + this);
+			throw new AtomixException("The method is not called, because this instance no longer holds the " + this);
 		}
 		this.entered = true;
 		this.transactions = null;
@@ -428,8 +428,7 @@ public final class WorkScope {
 		if (isCommitted() && (interrupted || this.recording)) {
 			if (failure != null) {
 				SafeLog.log(logger::warn,
-						"The work under the " + this + " has failed after its commit, and counts as done",
-						failure);
+						"The work under the " + this + " has failed after its commit, and counts as done", failure);
 			}
 			return new Conclusion(Kind.DONE, null);
 		}

@@ -47,9 +47,9 @@ import org.springframework.util.Assert;
 
 /**
  * Our one listener on a transaction manager. It creates the {@link OpenTransaction} of
- * each transaction, lets the {@linkplain Participant participants} attach their parts, and
- * applies the rules of a {@link WorkScope}. It also follows the transactions outside of
- * any scope, since a caller's transaction can be open when its thread is interrupted.
+ * each transaction, lets the {@linkplain Participant participants} attach their parts,
+ * and applies the rules of a {@link WorkScope}. It also follows the transactions outside
+ * of any scope, since a caller's transaction can be open when its thread is interrupted.
  */
 public final class WorkTransactions implements TransactionExecutionListener {
 
@@ -167,7 +167,8 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	// Another listener may have run a transaction of its own since beforeBegin.
 	private OpenTransaction enter(TransactionExecution execution) {
-		OpenTransaction transaction = Stream.concat(Stream.ofNullable(WorkThread.beginning()), WorkThread.records().stream())
+		OpenTransaction transaction = Stream
+			.concat(Stream.ofNullable(WorkThread.beginning()), WorkThread.records().stream())
 			.filter((known) -> known.isOf(execution) && !known.callbacks().isCompleted())
 			.findFirst()
 			.orElseGet(() -> new OpenTransaction(this.manager, (DefaultTransactionStatus) execution));
@@ -278,8 +279,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		List<OpenTransaction> open = WorkThread.transactions();
 		Assert.state(open.stream().allMatch((transaction) -> transaction.manager() == this.manager), () -> name
 				+ " runs in a transaction of another manager than that of its completion record. Name the manager in its @Transactional");
-		TransactionExecution given = (!open.isEmpty() && WorkThread.isInTransaction())
-				? open.getLast().status() : null;
+		TransactionExecution given = (!open.isEmpty() && WorkThread.isInTransaction()) ? open.getLast().status() : null;
 		DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
 		definition.setName(name);
 		TransactionStatus status = this.manager.getTransaction(definition);
@@ -346,7 +346,8 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
 			if (failure == null && execution.isNewTransaction()) {
 				OpenTransaction transaction = enter(execution);
-				WorkTransactions.this.participants.forEach((participant) -> participant.beforeOtherListeners(transaction));
+				WorkTransactions.this.participants
+					.forEach((participant) -> participant.beforeOtherListeners(transaction));
 			}
 		}
 

@@ -375,7 +375,8 @@ class LoadedRowsTests {
 	}
 
 	private void locked(Runnable work) {
-		try (Registration hold = CallerHolds.bind(List.of(Hold.on(null, Hold.LOCK, "cart", ++this.token, () -> true)), null);
+		try (Registration hold = CallerHolds.bind(List.of(Hold.on(null, Hold.LOCK, "cart", ++this.token, () -> true)),
+				null);
 				Registration call = this.locks.refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure)) {
 			work.run();
 		}

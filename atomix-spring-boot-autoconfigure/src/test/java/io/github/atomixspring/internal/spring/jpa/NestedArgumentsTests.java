@@ -314,7 +314,8 @@ class NestedArgumentsTests {
 		EntityManager second = SharedEntityManagerCreator.createSharedEntityManager(this.secondFactory);
 		Cart cart = second.find(Cart.class, 1L);
 		Runnable save = () -> {
-			try (Registration call = this.method.refresh(Entry.ADDITIONAL, new Object[] { cart }, false, OpenTransaction::failure)) {
+			try (Registration call = this.method.refresh(Entry.ADDITIONAL, new Object[] { cart }, false,
+					OpenTransaction::failure)) {
 				new TransactionTemplate(new JpaTransactionManager(this.secondFactory))
 					.executeWithoutResult((status) -> second.merge(cart.deposit()));
 			}
@@ -359,7 +360,8 @@ class NestedArgumentsTests {
 	}
 
 	private void nested(Entry grant, Object argument, Runnable work) {
-		try (Registration call = this.method.refresh(grant, new Object[] { argument }, false, OpenTransaction::failure)) {
+		try (Registration call = this.method.refresh(grant, new Object[] { argument }, false,
+				OpenTransaction::failure)) {
 			this.transaction.executeWithoutResult((status) -> work.run());
 		}
 	}

@@ -53,7 +53,8 @@ public final class OpenRequest implements AutoCloseable {
 	}
 
 	void lock() {
-		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
+		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure)
+			.close();
 	}
 
 	public void save(Runnable change) {

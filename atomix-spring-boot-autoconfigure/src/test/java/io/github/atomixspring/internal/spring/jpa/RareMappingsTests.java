@@ -133,7 +133,8 @@ class RareMappingsTests {
 	}
 
 	private static void refresh() {
-		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure).close();
+		new LockedEntities("The test", true).refresh(Entry.FIRST, new Object[0], false, OpenTransaction::failure)
+			.close();
 	}
 
 	private static void create(Sample sample, EntityManager manager) {

@@ -80,7 +80,9 @@ class DeletedRowTests {
 		DistributedLock lock = this.application.node().lock("account-" + passedOn);
 		LockHandle former = lock.async().lock().join();
 		// Nothing has told it of the loss.
-		WorkScope asleep = new WorkScope(Hold.on(Hold.of(former), Fence.LOCK, lock.name(), former.fencingToken(), () -> true), Protection.FENCING);
+		WorkScope asleep = new WorkScope(
+				Hold.on(Hold.of(former), Fence.LOCK, lock.name(), former.fencingToken(), () -> true),
+				Protection.FENCING);
 		Fence copy = new Fence(Fence.LOCK, lock.name(), former.fencingToken(), () -> true);
 		lock.forceUnlock(former.fencingToken());
 		lock.lock();

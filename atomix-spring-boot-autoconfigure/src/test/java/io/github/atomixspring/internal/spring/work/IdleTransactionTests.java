@@ -91,8 +91,9 @@ class IdleTransactionTests {
 	}
 
 	private static boolean awaitEndOfFencedSessions(WorkApplication application) {
-		return await().until(() -> application.jdbc()
-			.queryForObject("SELECT COUNT(*) = 0 FROM pg_locks WHERE locktype = 'advisory'", Boolean.class),
+		return await().until(
+				() -> application.jdbc()
+					.queryForObject("SELECT COUNT(*) = 0 FROM pg_locks WHERE locktype = 'advisory'", Boolean.class),
 				Boolean.TRUE::equals);
 	}
 
