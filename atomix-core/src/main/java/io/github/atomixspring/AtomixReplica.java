@@ -551,7 +551,7 @@ public final class AtomixReplica extends AbstractNode {
 		Objects.requireNonNull(source, "'source' must not be null");
 		Set<RestoreOption> copy = Set.copyOf(Objects.requireNonNull(options, "'options' must not be null"));
 		return asLeader(this.member.restores(),
-				(restores) -> restores.restore(source, copy).thenCompose((restored) -> whenConnected()));
+				(restores) -> restores.restore(source, copy).thenCompose((_) -> whenConnected()));
 	}
 
 	/**

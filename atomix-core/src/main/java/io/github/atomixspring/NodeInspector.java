@@ -93,7 +93,7 @@ final class NodeInspector implements Inspector {
 		// Not through the session, which refuses a state that is behind what it has seen.
 		return (reader != null) ? reader.read(0, 0, query)
 			.thenApply(LocalReader.Answer::result)
-			.exceptionallyCompose((unreadable) -> leader.get()) : leader.get();
+			.exceptionallyCompose((_) -> leader.get()) : leader.get();
 	}
 
 	private static Inventory merge(List<Result> inspections, Query.Inspect query, List<SessionInfo> sessions) {

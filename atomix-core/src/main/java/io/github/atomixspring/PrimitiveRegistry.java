@@ -129,7 +129,7 @@ final class PrimitiveRegistry {
 
 	DistributedLeaderElection election(String name) {
 		return get(PrimitiveType.ELECTION, name, NO_OPTIONS,
-				(session, election, none, onClose) -> Elections.create(session, election, onClose));
+				(session, election, _, onClose) -> Elections.create(session, election, onClose));
 	}
 
 	<K, V> DistributedMap<K, V> map(String name, MapOptions<K, V> options) {
@@ -174,19 +174,19 @@ final class PrimitiveRegistry {
 
 	DistributedSemaphore semaphore(String name, int permits) {
 		Arguments.atLeast("permits", permits, 0);
-		return get(PrimitiveType.SEMAPHORE, name, permits + " permits", (session, semaphore, same,
+		return get(PrimitiveType.SEMAPHORE, name, permits + " permits", (session, semaphore, _,
 				onClose) -> Synchronisers.createSemaphore(session, semaphore, permits, onClose));
 	}
 
 	DistributedCountDownLatch countDownLatch(String name, long count) {
 		Arguments.atLeast("count", count, 0);
 		return get(PrimitiveType.COUNT_DOWN_LATCH, name, "the count " + count,
-				(session, latch, same, onClose) -> Synchronisers.createCountDownLatch(session, latch, count, onClose));
+				(session, latch, _, onClose) -> Synchronisers.createCountDownLatch(session, latch, count, onClose));
 	}
 
 	DistributedCyclicBarrier cyclicBarrier(String name, int parties) {
 		Arguments.atLeast("parties", parties, 1);
-		return get(PrimitiveType.CYCLIC_BARRIER, name, parties + " parties", (session, barrier, same,
+		return get(PrimitiveType.CYCLIC_BARRIER, name, parties + " parties", (session, barrier, _,
 				onClose) -> Synchronisers.createCyclicBarrier(session, barrier, parties, onClose));
 	}
 
@@ -201,7 +201,7 @@ final class PrimitiveRegistry {
 
 	DistributedMessageBus messageBus(String name) {
 		return get(PrimitiveType.MESSAGE_BUS, name, NO_OPTIONS,
-				(session, bus, none, onClose) -> Messaging.createMessageBus(session, bus, onClose));
+				(session, bus, _, onClose) -> Messaging.createMessageBus(session, bus, onClose));
 	}
 
 	DistributedGroup group(String name, GroupOptions options) {

@@ -67,10 +67,10 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	public NodeStatus(String cluster, @Nullable String clusterId, String node, NodeState state,
 			@Nullable String problem, List<Member> members, List<PartitionStatus> partitions,
 			@Nullable StorageStatus storage, @Nullable MemoryStatus memory) {
-		this(cluster, clusterId, node, state, problem, partitions.get(0).role(), partitions.get(0).leader(),
-				partitions.get(0).term(), partitions.get(0).lastIndex(), partitions.get(0).commitIndex(),
-				partitions.get(0).appliedIndex(), partitions.get(0).snapshotIndex(), partitions.get(0).digest(),
-				members, partitions, storage, memory);
+		this(cluster, clusterId, node, state, problem, partitions.getFirst().role(), partitions.getFirst().leader(),
+				partitions.getFirst().term(), partitions.getFirst().lastIndex(), partitions.getFirst().commitIndex(),
+				partitions.getFirst().appliedIndex(), partitions.getFirst().snapshotIndex(),
+				partitions.getFirst().digest(), members, partitions, storage, memory);
 	}
 
 }

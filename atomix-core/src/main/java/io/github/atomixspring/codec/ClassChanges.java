@@ -142,7 +142,7 @@ final class ClassChanges {
 			surplus.removeAll(findDerived(stored, bean));
 		}
 		if (!missing.isEmpty() && !surplus.isEmpty()) {
-			String old = "(\"" + surplus.get(0) + "\")";
+			String old = "(\"" + surplus.getFirst() + "\")";
 			throw new Misread("it has " + quote(surplus) + ", which " + bean.getClass().getName() + " lacks, and lacks "
 					+ quote(missing) + ", which that class has. If a field was renamed, annotate it with @JsonAlias"
 					+ old + ", or with @JsonProperty" + old + " so that the other version can read it too. If it was"

@@ -114,15 +114,15 @@ final class Creators {
 			.filter((field) -> field.getType() == type && Modifier.isStatic(field.getModifiers())
 					&& Modifier.isFinal(field.getModifiers()))
 			.toList();
-		if (instances.size() != 1 || !instances.get(0).trySetAccessible()
-				|| (!StateFields.of(type).isEmpty() && !instances.get(0).getName().equals("INSTANCE"))) {
+		if (instances.size() != 1 || !instances.getFirst().trySetAccessible()
+				|| (!StateFields.of(type).isEmpty() && !instances.getFirst().getName().equals("INSTANCE"))) {
 			return null;
 		}
 		try {
-			return instances.get(0).get(null);
+			return instances.getFirst().get(null);
 		}
 		catch (IllegalAccessException ex) {
-			throw new IllegalStateException("Cannot read " + instances.get(0), ex);
+			throw new IllegalStateException("Cannot read " + instances.getFirst(), ex);
 		}
 	}
 

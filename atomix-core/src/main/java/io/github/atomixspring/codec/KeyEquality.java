@@ -307,7 +307,7 @@ final class KeyEquality {
 						(all) -> (owner instanceof Set) ? new LinkedHashSet<>(all) : all);
 				case Object[] array -> addElements(part, Arrays.asList(array), (all) -> all.toArray(array.clone()));
 				case Optional<?> optional ->
-					addElements(part, optional.stream().toList(), (all) -> Optional.ofNullable(all.get(0)));
+					addElements(part, optional.stream().toList(), (all) -> Optional.ofNullable(all.getFirst()));
 				case Map<?, ?> map -> {
 					List<?> keys = new ArrayList<>(map.keySet());
 					List<?> values = new ArrayList<>(map.values());

@@ -88,7 +88,7 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 			for (List<KeyValue> page = page(last); !page.isEmpty(); page = page(last)) {
 				List<KeyValue> fitting = page.stream().filter((entry) -> filter.test(element(entry))).toList();
 				removed |= !fitting.isEmpty() && await(removeEntries(fitting));
-				last = page.get(page.size() - 1);
+				last = page.getLast();
 			}
 		}
 		catch (AtomixException ex) {

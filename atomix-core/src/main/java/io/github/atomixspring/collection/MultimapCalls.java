@@ -117,8 +117,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		LostKeys lost = channel.lostKeys();
 		return channel.withKeys(
 				lost.check(List.of(key), lost.ofFlags((form) -> toContains(form, null)), howFresh)
-					.thenCompose((found) -> checkValues(found.get(0), values, howFresh)
-						.thenApply((checked) -> new Checked(found.get(0), checked))),
+					.thenCompose((found) -> checkValues(found.getFirst(), values, howFresh)
+						.thenApply((checked) -> new Checked(found.getFirst(), checked))),
 				key.size() + EncodedKey.sizeOf(values), operation);
 	}
 
@@ -185,7 +185,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	private Command toCommand(EncodedKey key, List<EncodedKey> ofKey,
 			BiFunction<byte[], List<byte[]>, Command> command) {
 		return KeyedCommands.of(this.operations.id(), List.of(key), ofKey,
-				(bytes, values) -> command.apply(bytes.get(0), values));
+				(bytes, values) -> command.apply(bytes.getFirst(), values));
 	}
 
 	@Override
@@ -204,7 +204,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private CompletableFuture<Boolean> remove(EncodedKey key, EncodedKey value) {
 		return submit(this.operations, key, List.of(value),
-				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.get(0)),
+				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.getFirst()),
 				Result.Flag.class)
 			.thenApply(Result.Flag::value);
 	}
@@ -234,7 +234,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 						(part) -> toCommand(encoded, part, toPut(timeToLive)),
 						(channel, part) -> (parts.isFirst(part)) ? replace(channel, encoded, part, timeToLive, removed)
 								: put(channel, encoded, part, timeToLive));
-		return this.operations.expose(replaced.thenApply((done) -> Encoding.returned(removed,
+		return this.operations.expose(replaced.thenApply((_) -> Encoding.returned(removed,
 				() -> removed.stream().map(this.values::decodeKey).collect(Collectors.toList()))));
 	}
 
@@ -307,7 +307,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	 */
 	private static <F, R> CompletableFuture<R> find(List<F> forms, Function<F, CompletableFuture<R>> question,
 			Predicate<R> present) {
-		CompletableFuture<R> answer = question.apply(forms.get(0));
+		CompletableFuture<R> answer = question.apply(forms.getFirst());
 		for (int i = 1; i < 2 * forms.size() - 1; i++) {
 			F next = forms.get(Math.min(i, 2 * (forms.size() - 1) - i));
 			answer = answer.thenCompose(
@@ -324,7 +324,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 				page.forEach((entry) -> found.add(this.values.decodeKey(entry.value())));
 				long bytes = page.stream().mapToLong((entry) -> entry.key().length + entry.value().length).sum();
 				return (bytes < Chunks.BYTES) ? CompletableFuture.completedFuture(found)
-						: get(page.get(page.size() - 1), null, howFresh, found);
+						: get(page.getLast(), null, howFresh, found);
 			});
 	}
 
@@ -357,7 +357,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	public CompletableFuture<Boolean> containsValue(V value) {
 		EncodedKey encoded = encodeValue(value);
 		return this.operations.expose(this.operations.withKeys(checkValues(null, List.of(encoded), this.consistency),
-				encoded.size(), (checked) -> anyOf(checked.get(0).forms(), (ofValue) -> contains(null, ofValue))));
+				encoded.size(), (checked) -> anyOf(checked.getFirst().forms(), (ofValue) -> contains(null, ofValue))));
 	}
 
 	@Override
@@ -368,7 +368,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private CompletableFuture<Boolean> containsEntry(Checked entry) {
 		List<Map.Entry<KeyForm, KeyForm>> forms = new ArrayList<>();
-		EncodedKey encoded = entry.values().get(0);
+		EncodedKey encoded = entry.values().getFirst();
 		// A command migrates the key first, and only values of its own.
 		for (KeyForm ofKey : entry.key().forms()) {
 			encoded.forms().forEach((ofValue) -> forms.add(Map.entry(ofKey, ofValue)));

@@ -143,7 +143,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<Void> put(E element) {
 		byte[] encoded = encode(element);
-		return addOrWait(encoded, null, (gate) -> this.waits.put(gate, encoded), (put) -> null);
+		return addOrWait(encoded, null, (gate) -> this.waits.put(gate, encoded), (_) -> null);
 	}
 
 	/**
@@ -172,7 +172,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		return this.operations.expose(parts
 			.write(new Chunks.Write("addAll", true, this::requireRoom), (part) -> toOffer(part),
 					(channel, part) -> channel.flag(toOffer(part)).thenApply(QueueCalls::requireAdded))
-			.thenApply((added) -> true)
+			.thenApply((_) -> true)
 			.exceptionallyCompose((failure) -> (AtomixException.unwrap(failure) instanceof QueueFullException)
 					? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure)));
 	}
@@ -192,7 +192,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<@Nullable E> poll() {
 		return this.operations.handOut(
-				remove(1).thenApply((result) -> result.values().isEmpty() ? null : decodeTaken(result.values().get(0))),
+				remove(1)
+					.thenApply((result) -> result.values().isEmpty() ? null : decodeTaken(result.values().getFirst())),
 				Objects::nonNull);
 	}
 
@@ -214,7 +215,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	public CompletableFuture<List<E>> drain(int limit) {
 		List<byte[]> drained = new ArrayList<>();
 		return this.operations.handOut(
-				drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
+				drain(limit, drained).thenApply((_) -> Encoding.returned(drained,
 						() -> drained.stream().map(this.encoding::decode).collect(Collectors.toList()))),
 				(elements) -> !elements.isEmpty());
 	}
@@ -268,8 +269,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 							? CompletableFuture.completedFuture(true) : removeAlike(element, entry)));
 				}
 			}
-			return page.isEmpty() ? CompletableFuture.completedFuture(false)
-					: removeAlike(element, page.get(page.size() - 1));
+			return page.isEmpty() ? CompletableFuture.completedFuture(false) : removeAlike(element, page.getLast());
 		}));
 	}
 
@@ -315,7 +315,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 					.noneMatch((entry) -> this.encoding.isEquivalent(entry.value(), element)))
 				.toList();
 			return (missing.isEmpty() || page.isEmpty()) ? CompletableFuture.completedFuture(missing.isEmpty())
-					: containsAlike(missing, page.get(page.size() - 1));
+					: containsAlike(missing, page.getLast());
 		});
 	}
 
@@ -335,8 +335,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<@Nullable E> peek() {
-		return this.operations
-			.expose(page(0, 1).thenApply((page) -> page.isEmpty() ? null : this.encoding.decode(page.get(0).value())));
+		return this.operations.expose(
+				page(0, 1).thenApply((page) -> page.isEmpty() ? null : this.encoding.decode(page.getFirst().value())));
 	}
 
 	@Override

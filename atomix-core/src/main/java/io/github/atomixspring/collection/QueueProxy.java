@@ -75,7 +75,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		this.waits = new QueueWaitLists(session, id(), mailbox(), QueueCalls.settings(options));
 		this.calls = new QueueCalls<>(operations().blocking(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
-		checkContent((after, limit) -> new QueueMessages.Page(id(), 0, limit)).values("type", this.encoding);
+		checkContent((_, limit) -> new QueueMessages.Page(id(), 0, limit)).values("type", this.encoding);
 	}
 
 	@Override

@@ -78,7 +78,7 @@ final class QueueWaitLists {
 		this.settings = settings;
 		this.takes = new WaitList<>(session, id, mailbox,
 				new Protocol<>(true, (reply) -> Optional.ofNullable(reply.element())));
-		this.puts = new WaitList<>(session, id, mailbox, new Protocol<>(false, (reply) -> Optional.of(true)));
+		this.puts = new WaitList<>(session, id, mailbox, new Protocol<>(false, (_) -> Optional.of(true)));
 	}
 
 	/**

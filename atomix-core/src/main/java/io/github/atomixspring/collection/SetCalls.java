@@ -160,7 +160,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		return this.operations.expose(parts
 			.read((channel, part) -> withChecked(channel, part, ReadConsistency.LINEARIZABLE,
 					(checked) -> findStored(channel, forms(checked)).thenApply(retained::addAll)))
-			.thenCompose(this.operations.asCaller((collected) -> retain(retained, null, changed)))
+			.thenCompose(this.operations.asCaller((_) -> retain(retained, null, changed)))
 			.exceptionallyCompose((failure) -> CompletableFuture
 				.failedFuture((changed.get()) ? Chunks.halfDone("retainAll", this.operations, failure) : failure)));
 	}
@@ -205,7 +205,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 			List<KeyValue> others = page.stream()
 				.filter((entry) -> !retained.contains(ByteBuffer.wrap(entry.key())))
 				.toList();
-			KeyValue last = page.get(page.size() - 1);
+			KeyValue last = page.getLast();
 			return others.isEmpty() ? retain(retained, last, changed)
 					: removeEntries(others).thenCompose(this.operations.asCaller((removed) -> {
 						changed.compareAndSet(false, removed);
@@ -222,7 +222,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.operations.expose(retainPart(List.of()).thenApply((removed) -> null));
+		return this.operations.expose(retainPart(List.of()).thenApply((_) -> null));
 	}
 
 	@Override

@@ -168,7 +168,7 @@ final class Candidacies {
 
 	private void taken(Candidacy candidacy, long attempt, Throwable ex) {
 		this.session.query(new Query.ListSessions(), ReadConsistency.LINEARIZABLE)
-			.whenComplete((result, failure) -> this.mailbox.execute(() -> {
+			.whenComplete((result, _) -> this.mailbox.execute(() -> {
 				if (this.candidacies.get(candidacy.name()) != candidacy || !candidacy.isCurrent(attempt)) {
 					return;
 				}
@@ -279,7 +279,7 @@ final class Candidacies {
 	private void removeIfEvicted(Candidacy candidacy) {
 		long attempt = candidacy.attempt();
 		this.session.submit(new ElectionMessages.Resign(this.id, candidacy.name()))
-			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
+			.whenComplete((_, ex) -> this.mailbox.execute(() -> {
 				if (ex == null && candidacy.isCurrent(attempt)) {
 					this.candidacies.remove(candidacy.name(), candidacy);
 				}

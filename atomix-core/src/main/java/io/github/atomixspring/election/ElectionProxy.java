@@ -215,7 +215,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		return inMailbox(() -> {
 			CompletableFuture<?> resignation = this.candidacies.resign(candidate);
 			forgetUnlessWanted();
-			return resignation.thenApply((result) -> null);
+			return resignation.thenApply((_) -> null);
 		});
 	}
 

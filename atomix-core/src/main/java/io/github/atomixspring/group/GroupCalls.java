@@ -77,8 +77,8 @@ final class GroupCalls implements AsyncDistributedGroup {
 	private CompletableFuture<LocalGroupMember> join(String id, boolean persistent, Map<String, String> metadata) {
 		Objects.requireNonNull(metadata, "'metadata' must not be null");
 		Map<String, String> copy = Map.copyOf(metadata);
-		return this.operations.expose(this.operations.pass(this.watch::begin)
-			.thenCompose((nothing) -> this.group.enter(id, persistent, copy)));
+		return this.operations
+			.expose(this.operations.pass(this.watch::begin).thenCompose((_) -> this.group.enter(id, persistent, copy)));
 	}
 
 	@Override
@@ -129,7 +129,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 				this.operations.session());
 		return this.operations.expose(this.operations.pass(() -> this.watch.addViewer(opened::accept))
 			.thenCompose(opened::opened)
-			.thenApply((nothing) -> opened));
+			.thenApply((_) -> opened));
 	}
 
 	@Override
@@ -137,7 +137,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 		this.group.keepView();
 		return this.operations.expose((this.watch.isLoaded() && !this.group.isClosed())
 				? CompletableFuture.completedFuture(this.watch.known().view())
-				: this.operations.pass(this.watch::begin).thenApply((nothing) -> this.watch.known().view()));
+				: this.operations.pass(this.watch::begin).thenApply((_) -> this.watch.known().view()));
 	}
 
 	@Override
@@ -150,7 +150,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 	public CompletableFuture<Registration> addLeaderListener(GroupLeaderListener listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		return this.operations
-			.expose(this.operations.pass(this.watch::begin).thenCompose((nothing) -> this.group.listen(listener)));
+			.expose(this.operations.pass(this.watch::begin).thenCompose((_) -> this.group.listen(listener)));
 	}
 
 }

@@ -182,7 +182,7 @@ final class GroupWatch {
 				fail(attempt, ex);
 				return;
 			}
-			attempt.whenComplete((nothing, failure) -> {
+			attempt.whenComplete((_, failure) -> {
 				if (failure != null) {
 					registration.close();
 				}
@@ -328,7 +328,7 @@ final class GroupWatch {
 	 * Adds a listener.
 	 */
 	CompletableFuture<Registration> add(GroupListener listener) {
-		return begin().thenCompose((nothing) -> this.mailbox.call(() -> {
+		return begin().thenCompose((_) -> this.mailbox.call(() -> {
 			ListenerSet.Entry<GroupListener> entry = this.listeners.add(listener);
 			GroupEvent event = new GroupEvent(this.id.name(), GroupEvent.Type.RESYNC, null, this.known.view);
 			entry.call((added) -> added.onEvent(event));
@@ -342,7 +342,7 @@ final class GroupWatch {
 	 * @param viewer the function
 	 */
 	CompletableFuture<Registration> addViewer(Consumer<GroupView> viewer) {
-		return begin().thenCompose((nothing) -> this.mailbox.call(() -> {
+		return begin().thenCompose((_) -> this.mailbox.call(() -> {
 			this.viewers.add(viewer);
 			viewer.accept(this.known.view);
 			return () -> this.mailbox.execute(() -> this.viewers.remove(viewer));

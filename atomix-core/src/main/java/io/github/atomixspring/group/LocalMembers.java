@@ -197,7 +197,7 @@ final class LocalMembers {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> leave(JoinedMember member) {
-		return this.mailbox.start(() -> takeOut(member).thenApply((result) -> null));
+		return this.mailbox.start(() -> takeOut(member).thenApply((_) -> null));
 	}
 
 	private CompletableFuture<?> takeOut(JoinedMember member) {
@@ -257,7 +257,7 @@ final class LocalMembers {
 		if (this.resyncs == resync && attachments.hasNext()) {
 			attachments.next()
 				.get()
-				.whenComplete((result, ex) -> this.mailbox.execute(() -> attachNext(resync, attachments)));
+				.whenComplete((_, _) -> this.mailbox.execute(() -> attachNext(resync, attachments)));
 		}
 	}
 
@@ -328,7 +328,7 @@ final class LocalMembers {
 		this.session.query(new GroupMessages.Info(this.id, member.id()), ReadConsistency.LINEARIZABLE)
 			.thenCompose((result) -> contains((GroupMessages.State) result, entered)
 					? CompletableFuture.completedFuture(false)
-					: this.session.submit(new GroupMessages.Inquire(this.id, 0)).thenApply((answer) -> true))
+					: this.session.submit(new GroupMessages.Inquire(this.id, 0)).thenApply((_) -> true))
 			.whenComplete((removed, ex) -> this.mailbox.execute(() -> {
 				if (Boolean.TRUE.equals(removed) && member.entered() == entered) {
 					end(member, "been removed");

@@ -107,7 +107,7 @@ final class PartitionsProxy implements GroupPartitions {
 		for (ListenerSet.Entry<Told> entry : this.listeners.entries()) {
 			// The difference to the last table that it was told also covers dropped ones.
 			entry.listener().startFrom(old);
-			Consumer<Told> call = (told) -> tell(entry, changed, version);
+			Consumer<Told> call = (_) -> tell(entry, changed, version);
 			entry.offer(weight, call, call);
 		}
 	}

@@ -81,7 +81,7 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 		CompletableFuture<GroupReplies<R>> exposed = this.operations.session()
 			.expose(submit(message, wait))
 			.thenApply(this::replies);
-		exposed.whenComplete((replies, ex) -> {
+		exposed.whenComplete((_, _) -> {
 			if (exposed.isCancelled()) {
 				wait.thenAccept(this.sender.waits()::withdraw);
 			}

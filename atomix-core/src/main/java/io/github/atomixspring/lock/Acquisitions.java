@@ -183,7 +183,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 			return request.get();
 		}
 		long sent = this.clock.getAsLong();
-		this.leases.computeIfAbsent(number, (key) -> new Lease(millis, sent));
+		this.leases.computeIfAbsent(number, (_) -> new Lease(millis, sent));
 		return request.get().thenApply((result) -> {
 			if (has(result, LockMessages.Reply.QUEUED)) {
 				this.mailbox.execute(() -> queued(number, sent));
@@ -373,7 +373,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 
 	private void verify(LockGrant grant) {
 		this.session.submit(new LockMessages.Acquire(grant.lock(), grant.number(), false, 0))
-			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
+			.whenComplete((result, _) -> this.mailbox.execute(() -> {
 				boolean same = result instanceof LockMessages.Reply reply
 						&& reply.status() == LockMessages.Reply.GRANTED && reply.token() == grant.token();
 				if (grant.state() != LockGrant.State.HELD) {

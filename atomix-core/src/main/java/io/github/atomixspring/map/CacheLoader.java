@@ -65,7 +65,7 @@ final class CacheLoader<K> {
 	 */
 	void start() {
 		if (this.started.compareAndSet(false, true)) {
-			this.operations.pass(this::keepFeed).whenComplete((done, ex) -> {
+			this.operations.pass(this::keepFeed).whenComplete((_, ex) -> {
 				if (ex != null) {
 					this.started.set(false);
 				}
@@ -96,7 +96,7 @@ final class CacheLoader<K> {
 				retry(loading);
 			}
 			else if (this.cache.load(loading, page)) {
-				next(loading, page.get(page.size() - 1).key());
+				next(loading, page.getLast().key());
 			}
 		});
 	}

@@ -183,7 +183,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, int valueBytes,
 			Function<byte[], Command> command, Class<R> result) {
 		return withKeys(List.of(key), valueBytes, ReadConsistency.LINEARIZABLE, (checked) -> this.operations
-			.submit(KeyedCommands.of(this.operations.id(), checked.get(0), command), result));
+			.submit(KeyedCommands.of(this.operations.id(), checked.getFirst(), command), result));
 	}
 
 	private byte[] encodeValue(V value) {
@@ -224,7 +224,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Optional<KeyValue>> findInCluster(K key, EncodedKey encoded, ReadConsistency howFresh) {
-		return withKeys(List.of(encoded), 0, howFresh, (checked) -> ask(key, checked.get(0), howFresh));
+		return withKeys(List.of(encoded), 0, howFresh, (checked) -> ask(key, checked.getFirst(), howFresh));
 	}
 
 	private CompletableFuture<Optional<KeyValue>> ask(K key, EncodedKey encoded, ReadConsistency howFresh) {
@@ -324,7 +324,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return page(after).thenCompose((page) -> {
 			boolean found = page.stream().anyMatch((entry) -> value.matches(entry.value(), entry.version()));
 			return (found || page.isEmpty()) ? CompletableFuture.completedFuture(found)
-					: containsAlike(value, page.get(page.size() - 1));
+					: containsAlike(value, page.getLast());
 		});
 	}
 
@@ -509,7 +509,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 				parts
 					.write(Chunks.Write.adding("putAll", false), (part) -> toPutAll(keysOf(part), part, timeToLive),
 							(channel, part) -> putPart(channel, part, timeToLive))
-					.thenApply((results) -> null));
+					.thenApply((_) -> null));
 	}
 
 	private CompletableFuture<Result.Done> putPart(OperationChannel channel, List<EncodedEntry> part, long timeToLive) {
@@ -595,7 +595,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		EncodedKey encoded = encodeKey(key);
 		return this.operations.expose(withKeys(List.of(encoded), 0, this.consistency,
-				(checked) -> this.operations.listen(this.feed, new KeyedListener<>(listener, checked.get(0)))));
+				(checked) -> this.operations.listen(this.feed, new KeyedListener<>(listener, checked.getFirst()))));
 	}
 
 	/**

@@ -225,7 +225,7 @@ final class MapViews<K, V> {
 
 		@Override
 		public boolean removeIf(Predicate<? super V> filter) {
-			return MapViews.this.removeIf((key, value) -> filter.test(value));
+			return MapViews.this.removeIf((_, value) -> filter.test(value));
 		}
 
 		@Override

@@ -166,8 +166,8 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	}
 
 	private Map.@Nullable Entry<K, V> first(List<KeyValue> entries) {
-		return entries.isEmpty() ? null : new SimpleImmutableEntry<>(keys().decodeKey(entries.get(0).key()),
-				values().decode(entries.get(0).value()));
+		return entries.isEmpty() ? null : new SimpleImmutableEntry<>(keys().decodeKey(entries.getFirst().key()),
+				values().decode(entries.getFirst().value()));
 	}
 
 }

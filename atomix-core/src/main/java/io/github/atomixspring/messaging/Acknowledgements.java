@@ -109,7 +109,7 @@ final class Acknowledgements {
 		this.missed = false;
 		long of = this.generation;
 		this.handled.get()
-			.thenCompose((done) -> this.session.submit(new TopicMessages.Received(this.id, number)))
+			.thenCompose((_) -> this.session.submit(new TopicMessages.Received(this.id, number)))
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				if (of == this.generation) {
 					sent(number, asks, result, ex);

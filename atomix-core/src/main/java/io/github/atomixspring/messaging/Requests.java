@@ -134,7 +134,7 @@ final class Requests<E> {
 	<R> CompletableFuture<R> startFenced(OperationChannel channel, LongFunction<Command> command,
 			@Nullable Duration timeout, Function<Optional<E>, R> result) {
 		AtomicReference<@Nullable Question> question = new AtomicReference<>();
-		Wait<E> wait = channel.beginFenced((request, wanted) -> this.operations.apply(request), (gate) -> {
+		Wait<E> wait = channel.beginFenced((request, _) -> this.operations.apply(request), (gate) -> {
 			Question asked = new Question(command, (request) -> gate.submit(request, () -> true));
 			question.set(asked);
 			return begin(asked, timeout);
@@ -145,7 +145,7 @@ final class Requests<E> {
 	private <R> CompletableFuture<R> expose(Wait<E> wait, Question question, Function<Optional<E>, R> result) {
 		CompletableFuture<R> exposed = this.session
 			.expose(outcome(wait, question).thenApplyAsync(result, this.session.callbackExecutor()));
-		exposed.whenComplete((value, ex) -> {
+		exposed.whenComplete((_, _) -> {
 			if (!wait.outcome().isDone()) {
 				this.waits.withdraw(wait);
 			}
@@ -169,7 +169,7 @@ final class Requests<E> {
 	 */
 	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout,
 			Function<Command, CompletableFuture<Result>> sender) throws InterruptedException {
-		return await(command, timeout, sender, (wait) -> {
+		return await(command, timeout, sender, (_) -> {
 		});
 	}
 

@@ -65,8 +65,7 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 	}
 
 	private CompletableFuture<Void> pause(String group, long millis) {
-		return answer(this.session.submit(new TaskGroupMessages.Pause(this.queue, check(group), millis)),
-				(done) -> null);
+		return answer(this.session.submit(new TaskGroupMessages.Pause(this.queue, check(group), millis)), (_) -> null);
 	}
 
 	CompletableFuture<Boolean> resume(String group) {

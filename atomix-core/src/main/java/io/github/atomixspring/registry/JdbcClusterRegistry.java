@@ -91,7 +91,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 			throw new RegistrySetupException("The " + this.table + " has several rows of cluster '" + cluster + "'",
 					"Stop all instances, keep only the latest of the rows, and add a primary key on NAME", null);
 		}
-		return (entries.isEmpty()) ? null : entries.get(0);
+		return (entries.isEmpty()) ? null : entries.getFirst();
 	}
 
 	private static List<RegistryEntry> select(JdbcStatements statements, String name) throws SQLException {
@@ -135,7 +135,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 			throws SQLException {
 		return count > 0 || (statements.dialect().mayHideUpdateCounts() && !statements
 			.select("T.VERSION", "T.NAME = ? AND T.VERSION = ?", List.of(name, version), JdbcStatements.TIMEOUT_SECONDS,
-					(row) -> version)
+					(_) -> version)
 			.isEmpty());
 	}
 

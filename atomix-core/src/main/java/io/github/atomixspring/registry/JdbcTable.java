@@ -124,7 +124,7 @@ final class JdbcTable {
 				this.definition.key().check(statements.runner().connection(), statements.dialect(), this.name);
 				this.keyChecked = true;
 			}
-			return statements.runner().retryConflicts((runner) -> work.apply(statements));
+			return statements.runner().retryConflicts((_) -> work.apply(statements));
 		}
 		catch (MissingKeyException ex) {
 			throw new RegistrySetupException(ex.problem(), ex.action(), null);

@@ -69,7 +69,7 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 				complete(exposed, barrierOutcome.orElse(BarrierOutcome.UNKNOWN));
 			}
 		}));
-		exposed.whenComplete((index, ex) -> {
+		exposed.whenComplete((_, _) -> {
 			if (!wait.outcome().isDone()) {
 				this.barrier.leave(wait);
 			}

@@ -92,7 +92,7 @@ final class BarrierProxy extends AbstractPrimitive
 		Duration limit = timeout.isNegative() ? Duration.ZERO : Durations.bounded(timeout);
 		Wait<BarrierOutcome> wait = begin();
 		Registration timer = session().schedule(limit, () -> leave(wait));
-		wait.outcome().whenComplete((barrierOutcome, ex) -> timer.close());
+		wait.outcome().whenComplete((_, _) -> timer.close());
 		return wait;
 	}
 
@@ -105,7 +105,7 @@ final class BarrierProxy extends AbstractPrimitive
 			if (!wait.outcome().isDone()) {
 				// The same way as the arrival, so that it cannot come before it.
 				operations().submit(withdrawal(id(), wait.number()), () -> true)
-					.whenComplete((result, ex) -> mailbox().execute(() -> left(wait, result)));
+					.whenComplete((result, _) -> mailbox().execute(() -> left(wait, result)));
 			}
 		});
 	}

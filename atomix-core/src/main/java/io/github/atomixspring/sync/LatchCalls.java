@@ -59,7 +59,7 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 
 	@Override
 	public CompletableFuture<Void> await() {
-		return this.waits.expose(begin(), (open) -> null);
+		return this.waits.expose(begin(), (_) -> null);
 	}
 
 	@Override

@@ -41,7 +41,7 @@ final class ThreadPermits {
 	 */
 	void add(PermitGrant grant) {
 		Deque<PermitGrant> own = this.grants.computeIfAbsent(Objects.requireNonNull(grant.owner()),
-				(thread) -> new ArrayDeque<>());
+				(_) -> new ArrayDeque<>());
 		own.addLast(grant);
 		this.permits += grant.left();
 		if (grant.isLost()) {

@@ -108,8 +108,7 @@ final class CellBuffer<K, V> {
 	private EncodedKey encode(K key) {
 		Objects.requireNonNull(key, "'key' must not be null");
 		EncodedKey encoded = this.cells.keys().encodeKey(key);
-		return this.checked.computeIfAbsent(ByteBuffer.wrap(encoded.bytes()),
-				(bytes) -> this.cells.keys().check(encoded));
+		return this.checked.computeIfAbsent(ByteBuffer.wrap(encoded.bytes()), (_) -> this.cells.keys().check(encoded));
 	}
 
 	private byte @Nullable [] content(EncodedKey key) {

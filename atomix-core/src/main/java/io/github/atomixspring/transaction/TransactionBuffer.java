@@ -144,8 +144,8 @@ final class TransactionBuffer {
 		if (commands.isEmpty() && this.guards.isEmpty()) {
 			return toReadOnly();
 		}
-		return new Commit(!commands.isEmpty() ? commands.get(0).target() : this.guards.get(0).primitive(), this.guards,
-				this.reads, commands);
+		return new Commit(!commands.isEmpty() ? commands.getFirst().target() : this.guards.getFirst().primitive(),
+				this.guards, this.reads, commands);
 	}
 
 	/**
@@ -153,7 +153,8 @@ final class TransactionBuffer {
 	 * @return the command, or null if that is certain: one answer shows one moment
 	 */
 	@Nullable Command toReadOnly() {
-		return (this.queries > 1) ? new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()) : null;
+		return (this.queries > 1) ? new Commit(this.reads.getFirst().primitive(), List.of(), this.reads, List.of())
+				: null;
 	}
 
 	/**

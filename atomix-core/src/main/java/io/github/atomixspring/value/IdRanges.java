@@ -123,7 +123,7 @@ final class IdRanges {
 		}
 		this.waiting.add(wanted);
 		Registration timer = this.mailbox.schedule(this.session.operationTimeout(), () -> timeOut(wanted));
-		wanted.whenComplete((done, ex) -> timer.close());
+		wanted.whenComplete((_, _) -> timer.close());
 		fetch();
 	}
 

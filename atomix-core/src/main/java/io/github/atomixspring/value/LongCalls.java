@@ -77,12 +77,12 @@ final class LongCalls implements AsyncDistributedLong {
 
 	@Override
 	public CompletableFuture<Void> set(long value) {
-		return set(value, 0, (outcome) -> null);
+		return set(value, 0, (_) -> null);
 	}
 
 	@Override
 	public CompletableFuture<Void> set(long value, Duration timeToLive) {
-		return set(value, Durations.timeToLive(timeToLive), (outcome) -> null);
+		return set(value, Durations.timeToLive(timeToLive), (_) -> null);
 	}
 
 	@Override

@@ -107,13 +107,13 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	@Override
 	public CompletableFuture<Void> set(@Nullable V value) {
-		return write(value, 0, Condition.always(), (outcome) -> null);
+		return write(value, 0, Condition.always(), (_) -> null);
 	}
 
 	@Override
 	public CompletableFuture<Void> set(V value, Duration timeToLive) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		return write(value, Durations.timeToLive(timeToLive), Condition.always(), (outcome) -> null);
+		return write(value, Durations.timeToLive(timeToLive), Condition.always(), (_) -> null);
 	}
 
 	@Override

@@ -64,7 +64,7 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 		this.encoding = new Encoding<>(options.codec(), "the value '" + name + "'", session);
 		this.calls = new ValueCalls<>(operations().blocking(), this.feed, this.encoding, options);
 		this.async = new ValueCalls<>(operations().forUsers(), this.feed, this.encoding, options);
-		checkContent((after, limit) -> new ValueMessages.Get(id())).values("type", this.encoding);
+		checkContent((_, _) -> new ValueMessages.Get(id())).values("type", this.encoding);
 	}
 
 	/**
@@ -73,8 +73,8 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	 */
 	TransactionalCells<String, V> cells() {
 		return new TransactionalCells<>(participant(), new Encoding<>(Codecs.strings(), toString(), session()),
-				this.encoding, (keys) -> new ValueMessages.Get(id()),
-				(key, value, timeToLive) -> new ValueMessages.Update(id(), value, timeToLive, Condition.always()));
+				this.encoding, (_) -> new ValueMessages.Get(id()),
+				(_, value, timeToLive) -> new ValueMessages.Update(id(), value, timeToLive, Condition.always()));
 	}
 
 	@Override

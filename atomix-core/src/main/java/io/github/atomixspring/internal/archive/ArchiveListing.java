@@ -46,7 +46,7 @@ final class ArchiveListing {
 		for (Piece piece : this.pieces) {
 			PieceKey key = PieceKey.parse(piece.key());
 			if (key != null) {
-				parts.computeIfAbsent(key.item(), (item) -> new TreeMap<>()).put(key.number(), piece);
+				parts.computeIfAbsent(key.item(), (_) -> new TreeMap<>()).put(key.number(), piece);
 				if (key.end()) {
 					ends.put(key.item(), key.number());
 				}
@@ -175,7 +175,7 @@ final class ArchiveListing {
 		 * Returns the index of the last entry, or -1.
 		 */
 		long end() {
-			return (this.links.isEmpty()) ? -1 : this.links.get(this.links.size() - 1).item().last();
+			return (this.links.isEmpty()) ? -1 : this.links.getLast().item().last();
 		}
 
 		Stream<Piece> pieces(boolean ofSnapshot) {

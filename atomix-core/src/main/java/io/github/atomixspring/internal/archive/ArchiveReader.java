@@ -61,7 +61,7 @@ public final class ArchiveReader {
 			ArchiveListing.Chain chain = listing.chain((stale) ? 0 : history);
 			Replay replay = new Replay(this.archive, chain, this.knownLevel, this.loop);
 			return replay.run()
-				.thenApply((done) -> content(listing, (stale) ? 0 : history, chain, replay, mark))
+				.thenApply((_) -> content(listing, (stale) ? 0 : history, chain, replay, mark))
 				.thenApply((content) -> refuseIfLater(content, lastHistory))
 				.thenCompose((content) -> confirm(content, listing));
 		});

@@ -246,7 +246,7 @@ final class ArchiveWriter {
 				&& chain.pieces(true).allMatch((piece) -> piece.age().compareTo(MAX_SNAPSHOT_AGE) > 0));
 		if (!chain.links().isEmpty()) {
 			Set<String> keys = new LinkedHashSet<>(this.garbage);
-			keys.addAll(listing.coveredBy(chain.links().get(0).item()));
+			keys.addAll(listing.coveredBy(chain.links().getFirst().item()));
 			this.garbage.clear();
 			this.garbage.addAll(keys);
 		}
@@ -263,7 +263,7 @@ final class ArchiveWriter {
 	// new entries then have the indexes of other ones, which prove nothing about them.
 	private CompletableFuture<Void> refuseUnlessDeposed(long end) {
 		this.surveyedAt = null;
-		return this.progress.log().confirmLeadership().handleAsync((index, deposed) -> {
+		return this.progress.log().confirmLeadership().handleAsync((_, deposed) -> {
 			if (deposed == null && this.gate.progress() == this.progress) {
 				this.conflict = "The archive has the entries up to " + end + ", but the log of this instance had only "
 						+ "reached entry " + this.ownLimit + ", so its files or its machine were set back. Stop all "
@@ -356,7 +356,7 @@ final class ArchiveWriter {
 		this.keysPerDelete = Math.max(1, count / 2);
 		this.deleteHasFailed = true;
 		return this.archive.delete(keys).thenRunAsync(() -> {
-			keys.forEach((key) -> this.garbage.remove());
+			keys.forEach((_) -> this.garbage.remove());
 			this.keysPerDelete = Math.min(ClusterArchive.MAX_KEYS, count + 1 + count / 8);
 			this.deleteHasFailed = false;
 		}, this.loop);

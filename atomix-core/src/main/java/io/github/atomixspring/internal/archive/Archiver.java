@@ -101,7 +101,7 @@ public final class Archiver implements AutoCloseable {
 		this.problem = new Problem(logger,
 				(text) -> "Instance '" + node + "' cannot write to its archive (" + archive
 						+ "), and writes fail if that lasts: " + text,
-				(last) -> "Instance '" + node + "' writes to its archive again");
+				(_) -> "Instance '" + node + "' writes to its archive again");
 		this.scheduler = scheduler;
 		this.loop = scheduler.newEventLoop("atomix-" + node + "-archiver");
 		this.poller = new AsyncPoller(scheduler, this::execute, 0, this::step);
@@ -172,7 +172,7 @@ public final class Archiver implements AutoCloseable {
 			return CompletableFuture.completedFuture(Math.max(1, Math.min(IDLE_INTERVAL, current.timeUntilRun())));
 		}
 		checkSoon();
-		return call.handleAsync((done, failure) -> {
+		return call.handleAsync((_, failure) -> {
 			if (failure == null) {
 				succeeded(this.archive.writes() > writes);
 				return CompletableFuture.completedFuture(0L);
@@ -180,7 +180,7 @@ public final class Archiver implements AutoCloseable {
 			current.failed();
 			failed(failure);
 			// The delay is part of the step, so that new work does not cut it short.
-			return this.scheduler.delay(RETRY_DELAY).thenApply((elapsed) -> 0L);
+			return this.scheduler.delay(RETRY_DELAY).thenApply((_) -> 0L);
 		}, this::execute).thenCompose(Function.identity());
 	}
 

@@ -98,7 +98,7 @@ final class Replay {
 			accept(keys, contents);
 			applyCompleteLinks();
 			readMore(done);
-		}, this.loop).whenComplete((read, failure) -> {
+		}, this.loop).whenComplete((_, failure) -> {
 			if (failure != null) {
 				done.completeExceptionally(failure);
 			}

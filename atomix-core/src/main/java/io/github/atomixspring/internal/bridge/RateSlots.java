@@ -123,7 +123,7 @@ public record RateSlots(List<Slot> list) {
 	 */
 	public RateSlots plus(int permits, int timer, int capacity) {
 		List<Slot> slots = new ArrayList<>(this.list);
-		Slot last = (slots.isEmpty()) ? null : slots.get(slots.size() - 1);
+		Slot last = (slots.isEmpty()) ? null : slots.getLast();
 		if (last != null && (last.permits() < capacity || last.timer() == timer)) {
 			slots.set(slots.size() - 1, new Slot(timer, last.permits() + permits));
 		}

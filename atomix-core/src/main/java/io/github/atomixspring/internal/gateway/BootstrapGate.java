@@ -63,7 +63,7 @@ final class BootstrapGate {
 		if (downtime != null) {
 			// A failed append is repeated, although its entry may be in the log.
 			this.downtimeDue.set(true);
-			this.afterRaises = (stamp) -> new LogEntry.Downtime(downtime.join().node(),
+			this.afterRaises = (_) -> new LogEntry.Downtime(downtime.join().node(),
 					(this.downtimeDue.getAndSet(false)) ? downtime.join().millis() : 0);
 		}
 	}
@@ -86,7 +86,7 @@ final class BootstrapGate {
 	 */
 	@Nullable LongFunction<LogEntry.Item> nextItem() {
 		int next = this.level + 1;
-		return (next <= this.targetLevel) ? (stamp) -> new LogEntry.Raise(next) : this.afterRaises;
+		return (next <= this.targetLevel) ? (_) -> new LogEntry.Raise(next) : this.afterRaises;
 	}
 
 	void applied(ReplicatedState state) {

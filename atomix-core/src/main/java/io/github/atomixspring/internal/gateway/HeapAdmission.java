@@ -170,7 +170,7 @@ final class HeapAdmission {
 		long size = (demand.purpose() == Purpose.NUMBERS) ? NUMBER_RESERVE / this.gateway.info().partitions()
 				: this.reserveSize;
 		Runnable taken = this.gateway.heapReserves()
-			.computeIfAbsent(demand.purpose(), (purpose) -> new HeapReserve())
+			.computeIfAbsent(demand.purpose(), (_) -> new HeapReserve())
 			.take(target, demand.bytes(), size, state, index);
 		return taken != null && this.inFlight.add(taken);
 	}

@@ -142,7 +142,7 @@ record HeapDemand(Purpose purpose, long bytes) {
 	private static int storedLength(PrimitiveId map, byte[] key, ReplicatedState state) {
 		Result result = state.read(new MapMessages.Get(map, List.of(key), null));
 		return (result instanceof Result.Entries found && !found.entries().isEmpty())
-				? found.entries().get(0).value().length : -1;
+				? found.entries().getFirst().value().length : -1;
 	}
 
 	/**

@@ -76,7 +76,7 @@ class ReadRounds {
 			CompletableFuture<Long> confirmation = Futures.attempt(this.log::confirmLeadership);
 			if (!confirmation.isDone()) {
 				List<PendingRead> asked = round;
-				confirmation.whenComplete((index, failure) -> {
+				confirmation.whenComplete((index, _) -> {
 					confirmed(asked, index);
 					List<PendingRead> next = next();
 					if (next != null) {

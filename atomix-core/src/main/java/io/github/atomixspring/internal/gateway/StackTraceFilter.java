@@ -39,7 +39,7 @@ final class StackTraceFilter {
 	static Sequenced filter(Sequenced sequenced, Gateway gateway) {
 		Fail fail = asFail(sequenced.command());
 		if (fail == null || fail.failure().stackTrace().isEmpty()
-				|| !Boolean.FALSE.equals(gateway.decide((state, index) -> state.keepsStackTrace(fail)))) {
+				|| !Boolean.FALSE.equals(gateway.decide((state, _) -> state.keepsStackTrace(fail)))) {
 			return sequenced;
 		}
 		return new Sequenced(sequenced.sequence(),

@@ -34,7 +34,7 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 
 	private static final int OVERHEAD = 64;
 
-	private static final Completion NOTHING = (index, state) -> {
+	private static final Completion NOTHING = (_, _) -> {
 	};
 
 	static Submission of(LogEntry.@Nullable Item item, Completion completion, Runnable abandonment) {

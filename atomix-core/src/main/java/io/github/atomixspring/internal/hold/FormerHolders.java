@@ -33,7 +33,7 @@ public interface FormerHolders {
 	/**
 	 * What a node outside of Spring does.
 	 */
-	FormerHolders NONE = (holds, beginsTransaction) -> List.of();
+	FormerHolders NONE = (_, _) -> List.of();
 
 	/**
 	 * Returns the waits that the calling thread still needs. Does not block.

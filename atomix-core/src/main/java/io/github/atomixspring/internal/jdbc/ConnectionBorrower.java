@@ -55,7 +55,7 @@ public final class ConnectionBorrower {
 	private volatile boolean hasWorked;
 
 	public ConnectionBorrower(DataSource dataSource, LongSupplier nanoClock) {
-		this(dataSource, nanoClock, (failure) -> false);
+		this(dataSource, nanoClock, (_) -> false);
 	}
 
 	/**

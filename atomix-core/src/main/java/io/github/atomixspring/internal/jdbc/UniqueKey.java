@@ -84,7 +84,7 @@ public record UniqueKey(List<String> columns) {
 				yield runner
 					.execute(RESOLVE, TIMEOUT_SECONDS, List.of(table),
 							(row) -> new Location(null, row.getString(1), row.getString(2)))
-					.get(0);
+					.getFirst();
 			}
 			case ORACLE, SQLSERVER -> null;
 		};
@@ -122,7 +122,7 @@ public record UniqueKey(List<String> columns) {
 			while (rows.next()) {
 				// A partial index does not cover all rows.
 				if (!rows.getBoolean("NON_UNIQUE") && isEmpty(rows.getString("FILTER_CONDITION"))) {
-					indexes.computeIfAbsent(rows.getString("INDEX_NAME"), (name) -> new HashSet<>())
+					indexes.computeIfAbsent(rows.getString("INDEX_NAME"), (_) -> new HashSet<>())
 						.add(String.valueOf(rows.getString("COLUMN_NAME")).toUpperCase(Locale.ROOT));
 				}
 			}

@@ -87,7 +87,7 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	 * @return their form, or null if they are of another key
 	 */
 	public @Nullable KeyForm shortenTo(byte[] shorter) {
-		return findShorter((prefix) -> shorter);
+		return findShorter((_) -> shorter);
 	}
 
 	/**

@@ -98,7 +98,7 @@ public final class ClusterProbe {
 	 */
 	public static ClusterProbe ofVoters(String cluster, String node, Supplier<@Nullable TlsConfig> tls,
 			Scheduler scheduler, Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
-		return new ClusterProbe(cluster, node, tls, scheduler, (named) -> voters.get(), clusterId);
+		return new ClusterProbe(cluster, node, tls, scheduler, (_) -> voters.get(), clusterId);
 	}
 
 	private static Member atConfiguredAddress(Member member, List<Member> configured) {

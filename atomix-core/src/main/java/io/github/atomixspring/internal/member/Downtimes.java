@@ -104,7 +104,7 @@ final class Downtimes {
 					least.complete(Collections.min(answers));
 				}
 			}
-		}))).whenComplete((done, failure) -> least.complete(0L));
+		}))).whenComplete((_, _) -> least.complete(0L));
 		return least;
 	}
 
@@ -113,9 +113,9 @@ final class Downtimes {
 		Supplier<CompletableFuture<NodeDescription>> call = () -> this.context.client()
 			.describe(this.context.memberList().member(peer), this.context.view().requestWithoutMembers(), TIMEOUT);
 		return call.get()
-			.exceptionallyCompose((failure) -> this.context.scheduler()
+			.exceptionallyCompose((_) -> this.context.scheduler()
 				.delay(RETRY_PAUSE)
-				.thenComposeAsync((elapsed) -> call.get(), DaemonThreads.PER_TASK));
+				.thenComposeAsync((_) -> call.get(), DaemonThreads.PER_TASK));
 	}
 
 }

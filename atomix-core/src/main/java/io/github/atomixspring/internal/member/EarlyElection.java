@@ -147,7 +147,7 @@ public final class EarlyElection implements AutoCloseable {
 
 		private void ping() {
 			this.server.ping(this.partition, this.leader)
-				.whenComplete((answer, failure) -> EarlyElection.this.loop.execute(() -> pinged(failure)));
+				.whenComplete((_, failure) -> EarlyElection.this.loop.execute(() -> pinged(failure)));
 		}
 
 		private void pinged(@Nullable Throwable failure) {

@@ -181,7 +181,7 @@ final class JoinHandler {
 						this.admission
 							.admit(server, request.partition(), member,
 									new PeerInfo(request.peer(), member.address(), listener))
-							.thenApply((changed) -> JoinReply.yes()),
+							.thenApply((_) -> JoinReply.yes()),
 						JoinReply.no("the change of members is still in progress"), JOIN_TIMEOUT);
 		}).exceptionally((ex) -> JoinReply.no(Causes.message(ex)));
 	}

@@ -176,7 +176,7 @@ final class LeaderBalancer {
 				this.self, move.partition(), move.receiver());
 		return this.scheduler
 			.orTimeout(server.transferLeadership(move.partition(), receiver.peer(), TRANSFER_TIMEOUT_MILLIS)
-				.thenApply((done) -> true), TimeUnit.MILLISECONDS.toNanos(2 * TRANSFER_TIMEOUT_MILLIS));
+				.thenApply((_) -> true), TimeUnit.MILLISECONDS.toNanos(2 * TRANSFER_TIMEOUT_MILLIS));
 	}
 
 	/**

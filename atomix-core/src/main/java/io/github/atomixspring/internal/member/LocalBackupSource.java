@@ -96,9 +96,9 @@ final class LocalBackupSource implements BackupSource {
 	@Override
 	public Duration runningTime() {
 		return await(this.context.engines()
-			.get(0)
+			.getFirst()
 			.backups()
-			.read(this.required[0], (state, index) -> Duration.ofMillis(state.stamp())));
+			.read(this.required[0], (state, _) -> Duration.ofMillis(state.stamp())));
 	}
 
 	@Override
@@ -107,11 +107,11 @@ final class LocalBackupSource implements BackupSource {
 			.mapToObj((partition) -> this.context.engines()
 				.get(partition)
 				.backups()
-				.read(this.required[partition], (state, index) -> Optional.ofNullable(state.lastRestore())))
+				.read(this.required[partition], (state, _) -> Optional.ofNullable(state.lastRestore())))
 			.map(this::await)
 			.distinct()
 			.toList();
-		return (ids.size() == 1) ? ids.get(0).orElse(null) : null;
+		return (ids.size() == 1) ? ids.getFirst().orElse(null) : null;
 	}
 
 	@Override

@@ -64,9 +64,8 @@ final class PeerLocator {
 			List<String> addresses = addresses(peer, others);
 			if (addresses.size() > 1 && !peer.node().equals(this.context.config().self().id())
 					&& this.asked.add(peer.id())) {
-				ask(peer, addresses, 0, hasOwnAddress(peers))
-					.thenCompose((done) -> this.context.scheduler().delay(PAUSE))
-					.whenComplete((paused, failure) -> this.asked.remove(peer.id()));
+				ask(peer, addresses, 0, hasOwnAddress(peers)).thenCompose((_) -> this.context.scheduler().delay(PAUSE))
+					.whenComplete((_, _) -> this.asked.remove(peer.id()));
 			}
 		}
 	}

@@ -233,7 +233,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	private static CompletableFuture<Long> firstOfAll(List<CompletableFuture<Long>> futures) {
-		return Futures.collect(futures).thenApply((indexes) -> indexes.get(0));
+		return Futures.collect(futures).thenApply((indexes) -> indexes.getFirst());
 	}
 
 	/**

@@ -98,7 +98,7 @@ final class RegistryMembership implements Membership {
 		this.logStorage = new DirectoryLogStorage(context.config(), context.storage(), handoff,
 				registry.backupDirectory());
 		ClusterArchive archive = registry.archive();
-		this.registryNode = new RegistryNode(context.config(), registry, context.engines().get(0), this.logStorage,
+		this.registryNode = new RegistryNode(context.config(), registry, context.engines().getFirst(), this.logStorage,
 				AsyncStore.of(registry.registry(), "registry", this.self, context.scheduler()),
 				(archive != null) ? AsyncStore.of(archive, "archive", this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
@@ -150,10 +150,11 @@ final class RegistryMembership implements Membership {
 	private void keepLogShort(Consensus server) {
 		RaftStatus status = server.status(0);
 		if (status != null && status.leader() != null
-				&& status.appliedIndex() - this.context.engines().get(0).status().snapshotIndex() > MAX_REPLAYED_ENTRIES
+				&& status.appliedIndex()
+						- this.context.engines().getFirst().status().snapshotIndex() > MAX_REPLAYED_ENTRIES
 				&& this.snapshotTimer.isDue()) {
 			// A failure shows in the log and the status.
-			this.context.engines().get(0).takeSnapshot();
+			this.context.engines().getFirst().takeSnapshot();
 		}
 	}
 

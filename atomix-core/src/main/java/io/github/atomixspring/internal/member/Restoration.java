@@ -188,7 +188,7 @@ final class Restoration {
 		for (int partition = first; partition < this.sent.length; partition++) {
 			if (this.sent[partition] > 0) {
 				int number = partition;
-				discard(this.leaders, partition).whenComplete((done, failure) -> {
+				discard(this.leaders, partition).whenComplete((_, failure) -> {
 					if (failure != null) {
 						// The Raft leader discards them later.
 						logger.debug("Partition {} could not discard the partly transferred backup {}: {}", number,

@@ -142,8 +142,8 @@ public final class Restores {
 		}
 		// The caller gets a copy, so that canceling it does not let a second restore in.
 		return this.leaders.confirm(0)
-			.thenAcceptAsync((index) -> run.run(), this.executor)
-			.whenComplete((restored, failure) -> this.running.compareAndSet(run, null))
+			.thenAcceptAsync((_) -> run.run(), this.executor)
+			.whenComplete((_, _) -> this.running.compareAndSet(run, null))
 			.copy();
 	}
 
@@ -153,7 +153,7 @@ public final class Restores {
 	 */
 	void advance() {
 		if (this.abandoned.observe() && this.abandoned.isOverdue() && this.running.get() == null
-				&& this.engines.get(0).isLeading() && this.cleanupTimer.isDue()) {
+				&& this.engines.getFirst().isLeading() && this.cleanupTimer.isDue()) {
 			this.executor.execute(this::cleanUp);
 		}
 	}

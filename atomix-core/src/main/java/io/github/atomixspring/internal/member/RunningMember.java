@@ -138,7 +138,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		// These parts let the member take part in its cluster.
 		this.levels = new FeatureLevelUpgrader(context);
 		this.peers = new PeerMonitor(this.memberList, this.view, this.client::describe, config.scheduler());
-		StateHandoff handoff = engines.get(0).handoff();
+		StateHandoff handoff = engines.getFirst().handoff();
 		RegistryNodeConfig registry = config.registry();
 		this.membership = (registry != null) ? new RegistryMembership(context, registry, handoff, this.levels)
 				: new FixedMembership(context, this.levels, this.peers, headroom);

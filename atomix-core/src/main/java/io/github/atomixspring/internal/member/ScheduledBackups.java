@@ -148,7 +148,7 @@ final class ScheduledBackups implements AutoCloseable {
 		boolean ready = this.source.isReady();
 		List<Entry> all = this.files.list();
 		List<Entry> own = all.stream().filter((entry) -> entry.belongsTo(clusterId)).toList();
-		Entry last = (own.isEmpty()) ? null : own.get(0);
+		Entry last = (own.isEmpty()) ? null : own.getFirst();
 		this.newest = last;
 		if (!ready) {
 			return MIN_PAUSE;

@@ -141,7 +141,7 @@ final class ServerCloser {
 	 * Runs a task once the last server is closed.
 	 */
 	void whenDone(Runnable task) {
-		this.last.whenComplete((done, ex) -> task.run());
+		this.last.whenComplete((_, _) -> task.run());
 	}
 
 }

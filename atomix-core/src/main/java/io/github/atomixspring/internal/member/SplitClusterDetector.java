@@ -136,7 +136,7 @@ final class SplitClusterDetector {
 			return (nodes.isEmpty()) ? null
 					: "Instances " + nodes + " of cluster '" + this.config.cluster()
 							+ "' list this instance as one of the " + "members "
-							+ Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
+							+ Objects.requireNonNull(this.listings.get(nodes.getFirst())).members();
 		}
 	}
 

@@ -241,7 +241,7 @@ final class StallDetector {
 			long elapsed) {
 		boolean due = voter.isLost() || (answering.contains(voter) && voter.next() >= progress.start()
 				&& voter.match() < progress.committed());
-		long stalledFor = this.matches.computeIfAbsent(voter.peer(), (peer) -> new ProgressTimer())
+		long stalledFor = this.matches.computeIfAbsent(voter.peer(), (_) -> new ProgressTimer())
 			.observe(voter.match(), due, elapsed);
 		if (stalledFor < ((voter.isLost()) ? LOST_LIMIT : MATCH_LIMIT) * this.unit) {
 			return null;

@@ -177,7 +177,7 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	private void await(int operations) throws IOException {
 		this.channel.register(this.selector, operations);
-		this.selector.select((key) -> {
+		this.selector.select((_) -> {
 		}, (hasBacklog()) ? BACKLOG_WAIT_MILLIS : this.waitMillis);
 		if (Thread.currentThread().isInterrupted()) {
 			throw new InterruptedIOException("the thread of the connection was interrupted");

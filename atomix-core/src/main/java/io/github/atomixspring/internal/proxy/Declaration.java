@@ -106,9 +106,8 @@ final class Declaration {
 			return;
 		}
 		checkOptions()
-			.thenCompose(
-					(done) -> (this.content != null) ? this.content.run() : CompletableFuture.completedFuture(null))
-			.whenComplete((done, failure) -> {
+			.thenCompose((_) -> (this.content != null) ? this.content.run() : CompletableFuture.completedFuture(null))
+			.whenComplete((_, failure) -> {
 				if (failure != null) {
 					logger.debug("The check of the {} has failed, and will be repeated", this.primitive, failure);
 					checkLater();

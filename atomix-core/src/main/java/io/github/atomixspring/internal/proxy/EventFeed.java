@@ -151,7 +151,7 @@ public final class EventFeed<L> {
 	 * @see #publish(Event, Predicate, Supplier, BiConsumer)
 	 */
 	public <E> void publish(Event event, Supplier<E> decoder, BiConsumer<L, E> call) {
-		publish(event, (listener) -> true, decoder, call);
+		publish(event, (_) -> true, decoder, call);
 	}
 
 	/**
@@ -216,7 +216,7 @@ public final class EventFeed<L> {
 		if (request == null) {
 			CompletableFuture<Result> submitted = this.session.submit(new Command.Listen(this.id));
 			this.listening = submitted;
-			submitted.whenComplete((result, ex) -> this.mailbox.execute(() -> listened(submitted, ex)));
+			submitted.whenComplete((_, ex) -> this.mailbox.execute(() -> listened(submitted, ex)));
 			request = submitted;
 		}
 		return request;

@@ -42,7 +42,7 @@ public final class KeyedCommands {
 	 * @param command makes the command from the bytes of the key
 	 */
 	public static Command of(PrimitiveId target, EncodedKey key, Function<byte[], Command> command) {
-		return of(target, List.of(key), (keys) -> command.apply(keys.get(0)));
+		return of(target, List.of(key), (keys) -> command.apply(keys.getFirst()));
 	}
 
 	/**
@@ -50,7 +50,7 @@ public final class KeyedCommands {
 	 * @param command makes the command from the bytes of the keys
 	 */
 	public static Command of(PrimitiveId target, List<EncodedKey> keys, Function<List<byte[]>, Command> command) {
-		return of(target, keys, List.of(), (keyBytes, values) -> command.apply(keyBytes));
+		return of(target, keys, List.of(), (keyBytes, _) -> command.apply(keyBytes));
 	}
 
 	/**

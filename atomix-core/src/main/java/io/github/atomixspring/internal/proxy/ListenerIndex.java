@@ -87,7 +87,7 @@ public final class ListenerIndex<L> {
 	}
 
 	private void file(ListenerSet.Entry<L> entry, List<KeyForm> forms) {
-		forms.forEach((form) -> this.byHash.computeIfAbsent(hash(form), (hash) -> new LinkedHashSet<>()).add(entry));
+		forms.forEach((form) -> this.byHash.computeIfAbsent(hash(form), (_) -> new LinkedHashSet<>()).add(entry));
 	}
 
 	void remove(ListenerSet.Entry<L> entry) {

@@ -176,7 +176,7 @@ public final class ListenerSet<L> {
 		 */
 		<E> void offer(long weight, Supplier<E> decoder, BiConsumer<L, E> call, Consumer<L> resync) {
 			long number = ++this.offered;
-			offer(weight, (listener) -> deliver(number, decoder, call, resync), resync);
+			offer(weight, (_) -> deliver(number, decoder, call, resync), resync);
 		}
 
 		private <E> void deliver(long number, Supplier<E> decoder, BiConsumer<L, E> call, Consumer<L> resync) {

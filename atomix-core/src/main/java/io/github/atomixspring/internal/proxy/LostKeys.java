@@ -89,7 +89,7 @@ public final class LostKeys {
 				.map((key) -> (recent && key.sharesFormerBytes()) ? key.withoutMigration() : key)
 				.toList();
 			return askForFullKeys(used, finding, consistency)
-				.thenCompose((asked) -> search(used, finding, lookup, consistency))
+				.thenCompose((_) -> search(used, finding, lookup, consistency))
 				.thenCompose((missing) -> (missing && finding.lost() != null)
 						? check.repeat(consistency).thenApply((again) -> unlessLost(used, again))
 						: CompletableFuture.completedFuture(used));
@@ -198,14 +198,14 @@ public final class LostKeys {
 			Set<ByteBuffer> stored = new HashSet<>();
 			CompletableFuture<Void> asked = CompletableFuture.completedFuture(null);
 			for (KeyForm form : forms) {
-				asked = asked.thenCompose((done) -> this.operations.session().query(contains.apply(form), consistency))
+				asked = asked.thenCompose((_) -> this.operations.session().query(contains.apply(form), consistency))
 					.thenAccept((answer) -> {
 						if (((Result.Flag) answer).value()) {
 							stored.add(ByteBuffer.wrap(form.bytes()));
 						}
 					});
 			}
-			return asked.thenApply((done) -> stored);
+			return asked.thenApply((_) -> stored);
 		};
 	}
 

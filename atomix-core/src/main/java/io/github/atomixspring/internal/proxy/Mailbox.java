@@ -57,7 +57,7 @@ public final class Mailbox {
 	private final List<BooleanSupplier> needs = new ArrayList<>(4);
 
 	public Mailbox(PrimitiveSession session) {
-		this(session, (needed) -> {
+		this(session, (_) -> {
 		});
 	}
 
@@ -152,7 +152,7 @@ public final class Mailbox {
 	public CompletableFuture<Result> submitUntilSent(Command command, BooleanSupplier wanted) {
 		long submitted = this.session.scheduler().nanoTime();
 		CompletableFuture<Result> result = this.session.submit(command);
-		result.whenComplete((done, ex) -> {
+		result.whenComplete((_, ex) -> {
 			// What it gives back may have been queued too and go out in a later session.
 			if (isUnsent(ex) && isOpen()) {
 				retry(submitted, () -> {

@@ -44,7 +44,7 @@ final class OperationOrder {
 	 * Starts an operation after those that were called before it.
 	 */
 	<T> CompletableFuture<T> pass(Supplier<CompletableFuture<T>> operation) {
-		return isFree() ? operation.get() : after(CompletableFuture.completedFuture(this), (self) -> operation.get());
+		return isFree() ? operation.get() : after(CompletableFuture.completedFuture(this), (_) -> operation.get());
 	}
 
 	/**
@@ -55,12 +55,12 @@ final class OperationOrder {
 			return argument.thenCompose(operation);
 		}
 		CompletableFuture<Void> turn = new CompletableFuture<>();
-		CompletableFuture<T> result = turn.thenCompose((now) -> argument).thenCompose(operation);
+		CompletableFuture<T> result = turn.thenCompose((_) -> argument).thenCompose(operation);
 		synchronized (this.waiting) {
 			this.idle = false;
 			this.waiting.add(new Waiting(argument, turn));
 		}
-		argument.whenComplete((known, ex) -> startReady());
+		argument.whenComplete((_, _) -> startReady());
 		return result;
 	}
 

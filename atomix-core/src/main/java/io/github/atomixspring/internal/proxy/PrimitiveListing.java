@@ -56,7 +56,7 @@ public final class PrimitiveListing {
 			.thenApply(Result.Primitives.class::cast)
 			.thenCompose((page) -> {
 				found.addAll(page.ids());
-				return page.more() ? readPages(session, type, found.get(found.size() - 1), found)
+				return page.more() ? readPages(session, type, found.getLast(), found)
 						: CompletableFuture.completedFuture(found);
 			});
 	}

@@ -163,7 +163,7 @@ public final class UpdateQueues<S> {
 	}
 
 	private void enqueue(Object key, Update<?> update) {
-		KeyQueue queue = this.queues.compute(key, (same, existing) -> {
+		KeyQueue queue = this.queues.compute(key, (_, existing) -> {
 			KeyQueue joined = (existing != null) ? existing : new KeyQueue(key);
 			joined.unfinished++;
 			return joined;
@@ -457,7 +457,7 @@ public final class UpdateQueues<S> {
 				update.room.close();
 			}
 			KeyQueue remaining = UpdateQueues.this.queues.computeIfPresent(this.key,
-					(same, queue) -> (--queue.unfinished > 0) ? queue : null);
+					(_, queue) -> (--queue.unfinished > 0) ? queue : null);
 			if (remaining == null && this.review != null) {
 				this.review.close();
 			}

@@ -113,8 +113,7 @@ class DivisionLog implements RaftLogAccess {
 	// off.
 	private CompletableFuture<RaftClientReply> delayIfSteppingDown(RaftClientReply reply) {
 		return (reply.getException() instanceof LeaderSteppingDownException)
-				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(STEP_DOWN_DELAY_MILLIS))
-					.thenApply((elapsed) -> reply)
+				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(STEP_DOWN_DELAY_MILLIS)).thenApply((_) -> reply)
 				: CompletableFuture.completedFuture(reply);
 	}
 
@@ -148,7 +147,7 @@ class DivisionLog implements RaftLogAccess {
 		// committed nothing in its term, whose commit index may still be too low.
 		CompletableFuture<Void> confirmation = this.check.confirm();
 		long committed = this.division.getRaftLog().getLastCommittedIndex();
-		return confirmation.thenApply((confirmed) -> committed);
+		return confirmation.thenApply((_) -> committed);
 	}
 
 	@Override

@@ -103,7 +103,7 @@ final class PeerChange {
 		// before it has cleared the pending change, so the next change could not start
 		// there. Needed up to Ratis 3.3.1.
 		return change
-			.handleAsync((done, failure) -> (failure != null) ? failed(AtomixException.unwrap(failure))
+			.handleAsync((_, failure) -> (failure != null) ? failed(AtomixException.unwrap(failure))
 					: CompletableFuture.<Void>completedFuture(null), DaemonThreads.PER_TASK)
 			.thenCompose((outcome) -> outcome);
 	}
@@ -119,7 +119,8 @@ final class PeerChange {
 				.filter(this.newPeers::contains)
 				.toList();
 			if (!silent.isEmpty() && isUnchanged()) {
-				this.reason = "instance '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added";
+				this.reason = "instance '" + PeerInfo.nodeOf(silent.getFirst())
+						+ "' stopped answering while it was added";
 				Replication.of(this.division).checkNewPeers(this.division);
 			}
 			watchNewPeers(change);
@@ -135,12 +136,12 @@ final class PeerChange {
 		}
 		// Check again later: a peer is also without an appender for a moment while Ratis
 		// restarts that.
-		return nextCheck().thenApplyAsync((elapsed) -> peersWithoutAppender(), DaemonThreads.PER_TASK)
+		return nextCheck().thenApplyAsync((_) -> peersWithoutAppender(), DaemonThreads.PER_TASK)
 			.thenCompose(
 					(peersWithoutAppender) -> (peersWithoutAppender.isEmpty()) ? CompletableFuture.completedFuture(null)
 							: stepDown("a change of members failed, after which the leader sent nothing to "
 									+ peersWithoutAppender))
-			.thenCompose((done) -> failure(failure));
+			.thenCompose((_) -> failure(failure));
 	}
 
 	private CompletableFuture<Void> failure(Throwable failure) {

@@ -92,7 +92,7 @@ public final class StartFailures {
 	 * Describes the root cause of a failure.
 	 */
 	static String root(Throwable failure) {
-		return Causes.of(failure).reduce(failure, (outer, cause) -> cause).toString();
+		return Causes.of(failure).reduce(failure, (_, cause) -> cause).toString();
 	}
 
 }

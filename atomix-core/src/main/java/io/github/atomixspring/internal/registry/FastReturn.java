@@ -186,7 +186,7 @@ final class FastReturn {
 		List<Voter> voters = text.cluster().voters();
 		long silence = TimeUnit.MILLISECONDS.toNanos(Math.min(text.lease() / SILENCE_DIVISOR, MAX_SILENCE_MILLIS));
 		return voters.size() == 1 && view.askedAt() - view.writtenAt() >= silence
-				&& this.context.peers().failures(voters.get(0).peer()) > 0 && !this.context.proof().isCopy();
+				&& this.context.peers().failures(voters.getFirst().peer()) > 0 && !this.context.proof().isCopy();
 	}
 
 	private void examine(Leftover leftover, @Nullable RecordText text, boolean adopt) {
@@ -226,7 +226,7 @@ final class FastReturn {
 	}
 
 	private static boolean hasOnlyVoterAmong(ClusterRecord record, List<String> peers) {
-		return record.voters().size() == 1 && peers.contains(record.voters().get(0).peer());
+		return record.voters().size() == 1 && peers.contains(record.voters().getFirst().peer());
 	}
 
 	private static @Nullable String refusalReason(Leftover leftover, RecordText text) {
@@ -264,7 +264,7 @@ final class FastReturn {
 		if (end == null || !end.epoch().equals(epoch) || end.index().isCompletedExceptionally()) {
 			end = new ArchiveEnd(epoch, archive.lastIndex(epoch.history()));
 			this.archiveEnd = end;
-			end.index().whenComplete((index, failure) -> listed(archive, failure));
+			end.index().whenComplete((_, failure) -> listed(archive, failure));
 		}
 		CompletableFuture<Long> index = end.index();
 		return (index.isDone() && !index.isCompletedExceptionally()) ? Math.max(marked, index.join()) : null;
@@ -284,7 +284,7 @@ final class FastReturn {
 
 	private void adopt(Leftover leftover, RecordText text, long archived) {
 		ClusterRecord record = text.cluster();
-		Voter voter = record.voters().get(0);
+		Voter voter = record.voters().getFirst();
 		try {
 			this.adoption = new Adoption(leftover.adopt(voter.peer(), record.group(), archived),
 					leftover.note().peers(), text);
@@ -327,7 +327,7 @@ final class FastReturn {
 		}
 		files.inherit(epoch.group(), this.context.log().peer());
 		this.adoption = null;
-		String dead = current.basis().cluster().voters().get(0).node();
+		String dead = current.basis().cluster().voters().getFirst().node();
 		this.context.servingLease()
 			.inherit(epoch, () -> new LogEntry.Downtime(dead,
 					TimeUnit.NANOSECONDS.toMillis(this.context.scheduler().nanoTime() - current.log().writtenAt())));

@@ -55,7 +55,7 @@ final class Founding implements AutoCloseable {
 
 	private static final long RETRY_DELAY_AFTER_REFUSAL = TimeUnit.SECONDS.toNanos(10);
 
-	private static final Plan WITHOUT_ARCHIVE = new Plan(0, Source.OWN_LOG, (history) -> null);
+	private static final Plan WITHOUT_ARCHIVE = new Plan(0, Source.OWN_LOG, (_) -> null);
 
 	private final RegistryNodeContext context;
 
@@ -86,7 +86,7 @@ final class Founding implements AutoCloseable {
 		ArchiveCalls archive = persistence.archive();
 		if (persistence.isOff()) {
 			ArchiveMark none = this.persistenceSwitch.markWithVoter(view, self);
-			return new Plan(0, Source.OWN_LOG, (history) -> none);
+			return new Plan(0, Source.OWN_LOG, (_) -> none);
 		}
 		if (view.mark() == null && (view.record() != null || archive == null)) {
 			return (persistence.isOn() && this.persistenceSwitch.holdouts(null).isEmpty())
@@ -319,9 +319,8 @@ final class Founding implements AutoCloseable {
 		}
 
 		Attempt finishWith(CompletableFuture<Plan> result) {
-			this.plan = result
-				.whenComplete((done, failure) -> this.endedAt = Founding.this.context.scheduler().nanoTime());
-			this.plan.whenComplete((done, failure) -> Founding.this.context.changes().fire());
+			this.plan = result.whenComplete((_, _) -> this.endedAt = Founding.this.context.scheduler().nanoTime());
+			this.plan.whenComplete((_, _) -> Founding.this.context.changes().fire());
 			return this;
 		}
 

@@ -211,7 +211,7 @@ final class GossipPeers {
 	}
 
 	private KnownPeer find(PeerInfo peer) {
-		return this.all.computeIfAbsent(peer.id(), (id) -> new KnownPeer(peer));
+		return this.all.computeIfAbsent(peer.id(), (_) -> new KnownPeer(peer));
 	}
 
 	/**
@@ -461,8 +461,8 @@ final class GossipPeers {
 					this.freshUntil = GossipPeers.this.scheduler.nanoTime() + interval + electionTimeout;
 					this.answer = new Answer(self, gossip);
 				})
-				.whenComplete((gossip, failure) -> this.tried = true);
-			this.call.whenComplete((gossip, failure) -> {
+				.whenComplete((_, _) -> this.tried = true);
+			this.call.whenComplete((_, _) -> {
 				if (first || this.urgent || this.refuses != refusedBefore || differs(before, this.answer)) {
 					GossipPeers.this.changes.fire();
 				}

@@ -77,7 +77,7 @@ final class GracefulShutdown {
 		this.context = context;
 		this.outage = outage;
 		this.checks = new AsyncPoller(context.scheduler(), context.scheduler()::execute, 0, this::step);
-		this.outcome.whenComplete((released, failure) -> this.checks.stop());
+		this.outcome.whenComplete((_, _) -> this.checks.stop());
 	}
 
 	void begin() {
@@ -162,7 +162,7 @@ final class GracefulShutdown {
 		this.lastNeededAt = this.context.scheduler().nanoTime();
 		this.checks.wakeWithin(POLL_INTERVAL);
 		CompletableFuture<Boolean> waiting = this.outcome.copy();
-		waiting.whenComplete((released, canceled) -> end(false));
+		waiting.whenComplete((_, _) -> end(false));
 		return waiting;
 	}
 

@@ -90,8 +90,8 @@ final class KeyEntry {
 		this.role = role;
 		this.owner = owner;
 		this.scheduler = scheduler;
-		this.problem = new Problem(logger, (text) -> "Instance '" + owner.node() + "': " + text, (last) -> "Instance '"
-				+ owner.node() + "' can use the " + role.label() + " keys in its registry again");
+		this.problem = new Problem(logger, (text) -> "Instance '" + owner.node() + "': " + text,
+				(_) -> "Instance '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
 		this.grace = new RefusalGrace(scheduler);
 		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}
@@ -108,7 +108,7 @@ final class KeyEntry {
 				this.started.complete(null);
 			}
 		});
-		this.started.whenComplete((done, failure) -> timeout.close());
+		this.started.whenComplete((_, _) -> timeout.close());
 		return this.started;
 	}
 
@@ -139,7 +139,7 @@ final class KeyEntry {
 
 	private CompletableFuture<Long> step() {
 		// As a stage, so that a thread that cannot be started counts as a failure.
-		return CompletableFuture.completedFuture(1).thenCompose(this::exchange).handle((done, failure) -> {
+		return CompletableFuture.completedFuture(1).thenCompose(this::exchange).handle((_, failure) -> {
 			if (this.exchanges.isStopped()) {
 				return AsyncPoller.UNTIL_WOKEN;
 			}
@@ -182,7 +182,7 @@ final class KeyEntry {
 	// A conflict means that another node has made progress.
 	private CompletableFuture<Void> repeatAfterConflict(int attempt) {
 		return this.scheduler.delay(this.scheduler.random().nextLong(attempt * CONFLICT_DELAY))
-			.thenCompose((elapsed) -> exchange(Math.min(attempt + 1, MAX_CONFLICT_FACTOR)));
+			.thenCompose((_) -> exchange(Math.min(attempt + 1, MAX_CONFLICT_FACTOR)));
 	}
 
 	private long succeeded() {

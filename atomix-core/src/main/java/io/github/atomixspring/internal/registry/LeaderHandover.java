@@ -66,7 +66,7 @@ final class LeaderHandover {
 			.toList();
 		// Only a majority can elect another leader without connecting to this node.
 		if (!unheard.isEmpty() && Quorums.isMajority(unheard, record.oldVoters())) {
-			return new Choice(unheard.get(0), "since the other voters cannot connect to " + self.peer().address());
+			return new Choice(unheard.getFirst(), "since the other voters cannot connect to " + self.peer().address());
 		}
 		Gossip connected = voters.stream().filter(LeaderHandover::reachesStores).findFirst().orElse(null);
 		long now = peers.uptime();

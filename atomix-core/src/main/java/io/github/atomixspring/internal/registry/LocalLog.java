@@ -206,7 +206,7 @@ final class LocalLog {
 	void seal(Consensus node) throws IOException {
 		ClusterRecord.Epoch epoch = Objects.requireNonNull(epoch());
 		this.storage.prepareSeal();
-		RaftStatus closed = close(node).get(0);
+		RaftStatus closed = close(node).getFirst();
 		LogPosition end = this.storage.seal(epoch.group());
 		this.state = new State(epoch, List.of(), describe(closed, Gossip.Log.SEALED, end));
 	}

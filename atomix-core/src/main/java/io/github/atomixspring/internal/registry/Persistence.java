@@ -106,7 +106,7 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 			return (required) ? CompletableFuture.failedFuture(noArchive()) : CompletableFuture.completedFuture(null);
 		}
 		this.engine.archiveGate().use(this);
-		return this.member.scheduler().orTimeout(this.archive.list(), CHECK_TIMEOUT).handle((pieces, failure) -> {
+		return this.member.scheduler().orTimeout(this.archive.list(), CHECK_TIMEOUT).handle((_, failure) -> {
 			// Any other failure shows when the archive is needed, and is retried.
 			if (required && failure != null
 					&& AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {

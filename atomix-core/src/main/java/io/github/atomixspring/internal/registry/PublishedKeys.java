@@ -78,7 +78,7 @@ final class PublishedKeys implements KeyDirectory {
 	CompletableFuture<Void> start() {
 		CompletableFuture<Void> membersStarted = this.members.start();
 		CompletableFuture<Void> clientsStarted = this.clients.start();
-		return (isMember()) ? membersStarted : clientsStarted.thenCompose((done) -> membersStarted);
+		return (isMember()) ? membersStarted : clientsStarted.thenCompose((_) -> membersStarted);
 	}
 
 	private boolean isMember() {
@@ -123,7 +123,7 @@ final class PublishedKeys implements KeyDirectory {
 
 	private synchronized boolean isNew(String fingerprint) {
 		long now = this.scheduler.nanoTime();
-		long since = this.unknownSince.computeIfAbsent(fingerprint, (key) -> now);
+		long since = this.unknownSince.computeIfAbsent(fingerprint, (_) -> now);
 		if (this.unknownSince.size() > MAX_UNKNOWN_KEYS) {
 			forget(this.unknownSince.keySet().iterator().next());
 		}

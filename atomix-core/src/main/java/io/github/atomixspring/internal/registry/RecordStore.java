@@ -173,7 +173,7 @@ final class RecordStore {
 			return remember(this.calls.write(this.cluster, expected.version(), text.content()), expected.version())
 				.thenCompose((version) -> {
 					if (version.isEmpty()) {
-						return read().thenApply((done) -> false);
+						return read().thenApply((_) -> false);
 					}
 					this.view = new RegistryView(text, version.get(), askedAt, this.scheduler.nanoTime());
 					return CompletableFuture.completedFuture(true);
@@ -200,14 +200,13 @@ final class RecordStore {
 	}
 
 	private <T> CompletableFuture<T> remember(CompletableFuture<T> write, @Nullable String version) {
-		return write
-			.whenComplete((answer, failure) -> this.lastWrite = new WriteAttempt(version, this.scheduler.nanoTime()));
+		return write.whenComplete((_, _) -> this.lastWrite = new WriteAttempt(version, this.scheduler.nanoTime()));
 	}
 
 	private synchronized <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> call) {
-		CompletableFuture<T> next = this.last.handle((answer, failure) -> call).thenCompose(Supplier::get);
+		CompletableFuture<T> next = this.last.handle((_, _) -> call).thenCompose(Supplier::get);
 		this.last = next;
-		next.whenComplete((answer, failure) -> this.callEnds.fire());
+		next.whenComplete((_, _) -> this.callEnds.fire());
 		return next;
 	}
 

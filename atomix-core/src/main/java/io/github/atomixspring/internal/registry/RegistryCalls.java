@@ -77,7 +77,7 @@ final class RegistryCalls implements AutoCloseable {
 		this.registry = new StoreCalls<>(registry, TIMEOUT_SECONDS, scheduler);
 		this.problem = new Problem(logger,
 				(text) -> "Instance '" + node + "' cannot use its registry (" + registry + "): " + text,
-				(last) -> "Instance '" + node + "' reaches its registry again");
+				(_) -> "Instance '" + node + "' reaches its registry again");
 		this.scheduler = scheduler;
 	}
 
@@ -88,14 +88,14 @@ final class RegistryCalls implements AutoCloseable {
 	 */
 	<T> CompletableFuture<T> read(String cluster, Function<@Nullable RegistryEntry, T> parser) {
 		Supplier<CompletableFuture<T>> read = () -> track(this.registry.call((store) -> store.read(cluster), parser),
-				false, (answer) -> false);
+				false, (_) -> false);
 		return (this.firstRead.getAndSet(false)) ? repeat(read, new RefusalGrace(this.scheduler)) : read.get();
 	}
 
 	private <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> call, RefusalGrace grace) {
 		return call.get()
 			.exceptionallyCompose((failure) -> (grace.covers(failure))
-					? this.scheduler.delay(RefusalGrace.RETRY_DELAY).thenCompose((elapsed) -> repeat(call, grace))
+					? this.scheduler.delay(RefusalGrace.RETRY_DELAY).thenCompose((_) -> repeat(call, grace))
 					: CompletableFuture.failedFuture(failure));
 	}
 
@@ -112,7 +112,7 @@ final class RegistryCalls implements AutoCloseable {
 	 * succeed. Any answer clears the problem of an earlier write.
 	 */
 	CompletableFuture<Optional<String>> probe(String cluster, @Nullable String outdatedVersion, String content) {
-		return track(compareAndSet(cluster, outdatedVersion, content), true, (answer) -> true);
+		return track(compareAndSet(cluster, outdatedVersion, content), true, (_) -> true);
 	}
 
 	private CompletableFuture<Optional<String>> compareAndSet(String cluster, @Nullable String expectedVersion,

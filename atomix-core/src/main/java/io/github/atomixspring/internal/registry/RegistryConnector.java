@@ -89,13 +89,13 @@ public final class RegistryConnector implements Connector {
 	public CompletableFuture<Void> start() {
 		RegistryCalls calls = new RegistryCalls(this.registries.get(), this.node, this.scheduler);
 		RecordStore store = new RecordStore(calls, this.cluster, this.scheduler);
-		return store.start().whenComplete((read, failure) -> {
+		return store.start().whenComplete((_, failure) -> {
 			if (failure != null) {
 				calls.close();
 			}
 			else {
 				this.source = new Source(calls, store,
-						new RegistryProof(store::view, this.registryName, (record) -> false, this.scheduler::nanoTime));
+						new RegistryProof(store::view, this.registryName, (_) -> false, this.scheduler::nanoTime));
 			}
 		});
 	}

@@ -180,7 +180,7 @@ public final class RegistryNode implements AutoCloseable {
 	 */
 	public CompletableFuture<Void> start() {
 		return this.store.start()
-			.thenCompose((read) -> this.context.persistence().start(this.context.servingLease()::remainingMillis))
+			.thenCompose((_) -> this.context.persistence().start(this.context.servingLease()::remainingMillis))
 			.thenRun(this.rounds::start);
 	}
 

@@ -71,7 +71,7 @@ final class StayingNodes {
 	 */
 	synchronized void forget(Gossip node) {
 		this.nodes.computeIfPresent(node.peer().node(),
-				(id, heard) -> (heard.peer().equals(node.peer().id())) ? null : heard);
+				(_, heard) -> (heard.peer().equals(node.peer().id())) ? null : heard);
 	}
 
 	/**

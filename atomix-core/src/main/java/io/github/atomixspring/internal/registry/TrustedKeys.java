@@ -63,8 +63,7 @@ final class TrustedKeys {
 	 */
 	synchronized void expire(List<String> listed, long now) {
 		for (String key : List.copyOf(this.keys)) {
-			if (!listed.contains(key)
-					&& now - this.missingSince.computeIfAbsent(key, (absent) -> now) >= GRACE_PERIOD) {
+			if (!listed.contains(key) && now - this.missingSince.computeIfAbsent(key, (_) -> now) >= GRACE_PERIOD) {
 				remove(key);
 			}
 		}

@@ -327,14 +327,14 @@ final class VoterChanges {
 
 	private void track(CompletableFuture<?> step, String what, @Nullable String peer) {
 		boolean expected = this.shutdownUnderWay;
-		this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
+		this.pending = step.thenApply((_) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
 			if (this.warnings.isDue()) {
 				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN)
 					.log("Instance '{}' could not {}, and tries again: {}", this.context.node(), what,
 							AtomixException.unwrap(failure).toString());
 			}
-			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);
+			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((_) -> false);
 		});
 		this.pending.thenRun(this.context.changes()::fire);
 	}
@@ -363,9 +363,8 @@ final class VoterChanges {
 		// the read. If one writes after it, this compare-and-set fails.
 		CompletableFuture<Boolean> write(ClusterRecord next, @Nullable ArchiveMark mark) {
 			return this.node.confirmLeadership(0)
-				.thenCompose(
-						(confirmed) -> (isInTerm()) ? VoterChanges.this.context.lease().write(this.view, next, mark)
-								: CompletableFuture.completedFuture(false));
+				.thenCompose((_) -> (isInTerm()) ? VoterChanges.this.context.lease().write(this.view, next, mark)
+						: CompletableFuture.completedFuture(false));
 		}
 
 		CompletableFuture<Void> change(ClusterRecord announcement, @Nullable ArchiveMark mark,

@@ -51,7 +51,7 @@ final class VoterPlan {
 		if (!dead.isEmpty()) {
 			// If no other node stays, the silent voter is kept: it may only be frozen,
 			// and would then be the last holder of the data.
-			return (staying.size() + loading + spares.size() > 0) ? new Step(Action.REMOVE, dead.get(0)) : null;
+			return (staying.size() + loading + spares.size() > 0) ? new Step(Action.REMOVE, dead.getFirst()) : null;
 		}
 		if (voters.containsValue(State.SILENT)) {
 			return null;
@@ -59,22 +59,22 @@ final class VoterPlan {
 		if (leaderLeaves && !staying.isEmpty()) {
 			// To the oldest voter, and before a spare is added: processes that have just
 			// started slow the election down.
-			return new Step(Action.TRANSFER_LEADERSHIP, staying.get(0));
+			return new Step(Action.TRANSFER_LEADERSHIP, staying.getFirst());
 		}
 		// A successor that is still loading can only go on by itself if it is half of the
 		// voters, so the others must be removed before they exit.
 		boolean abandonsSuccessor = hurried && loading > 0;
 		if (staying.size() + loading < wanted && voters.size() <= wanted && !spares.isEmpty() && !abandonsSuccessor) {
-			return (loading == 0) ? new Step(Action.ADD, spares.get(0)) : null;
+			return (loading == 0) ? new Step(Action.ADD, spares.getFirst()) : null;
 		}
 		if (!leaving.isEmpty()) {
-			return new Step(Action.REMOVE, leaving.get(0));
+			return new Step(Action.REMOVE, leaving.getFirst());
 		}
 		if (leaderLeaves) {
 			return (loading == 0) ? new Step(Action.DISSOLVE, leader) : null;
 		}
 		staying.remove(leader);
-		return (voters.size() > wanted) ? new Step(Action.REMOVE, staying.get(0)) : null;
+		return (voters.size() > wanted) ? new Step(Action.REMOVE, staying.getFirst()) : null;
 	}
 
 	private static List<String> those(Map<String, State> voters, State state) {

@@ -43,7 +43,7 @@ public final class Futures {
 	 * Like {@link #allOf}, but with the results, in the order of the futures.
 	 */
 	public static <T extends @Nullable Object> CompletableFuture<List<T>> collect(List<CompletableFuture<T>> futures) {
-		return allOf(futures.stream()).thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
+		return allOf(futures.stream()).thenApply((_) -> futures.stream().map(CompletableFuture::join).toList());
 	}
 
 	/**
@@ -64,7 +64,7 @@ public final class Futures {
 	 */
 	public static CompletableFuture<Registration> registered(CompletableFuture<?> request, Registration registration) {
 		CompletableFuture<Registration> added = new CompletableFuture<>();
-		request.whenComplete((result, ex) -> {
+		request.whenComplete((_, ex) -> {
 			if (ex != null) {
 				registration.close();
 			}

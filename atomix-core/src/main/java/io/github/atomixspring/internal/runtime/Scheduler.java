@@ -117,7 +117,7 @@ public interface Scheduler {
 			Runnable action) {
 		if (!future.isDone()) {
 			Registration timeout = schedule(timeoutNanos, action);
-			future.whenComplete((result, failure) -> timeout.close());
+			future.whenComplete((_, _) -> timeout.close());
 		}
 		return future;
 	}

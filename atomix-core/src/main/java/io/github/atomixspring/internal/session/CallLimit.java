@@ -113,7 +113,7 @@ public final class CallLimit {
 	void add(@Nullable PrimitiveId target, CompletableFuture<?> call) {
 		AtomicLong ofKind = counter(target, false);
 		count(ofKind, 1);
-		call.whenComplete((result, failure) -> count(ofKind, -1));
+		call.whenComplete((_, _) -> count(ofKind, -1));
 	}
 
 	/**
@@ -174,7 +174,7 @@ public final class CallLimit {
 	private AtomicLong counter(@Nullable PrimitiveId target, boolean inPrimitive) {
 		Kind kind = Kind.of(target, inPrimitive);
 		AtomicLong counter = this.callsByKind.get(kind);
-		return (counter != null) ? counter : this.callsByKind.computeIfAbsent(kind, (absent) -> new AtomicLong());
+		return (counter != null) ? counter : this.callsByKind.computeIfAbsent(kind, (_) -> new AtomicLong());
 	}
 
 	/**

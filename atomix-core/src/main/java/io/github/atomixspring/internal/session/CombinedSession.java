@@ -49,7 +49,7 @@ final class CombinedSession implements Session, SchedulerProvider, CallerContext
 	}
 
 	private SessionClient first() {
-		return this.sessions.get(0);
+		return this.sessions.getFirst();
 	}
 
 	@Override

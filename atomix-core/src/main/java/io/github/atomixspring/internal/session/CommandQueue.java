@@ -127,7 +127,7 @@ final class CommandQueue {
 				applyInOutage.accept(command.sequence);
 			}
 		}
-		this.batches.add(batch.get(batch.size() - 1).sequence());
+		this.batches.add(batch.getLast().sequence());
 		return batch;
 	}
 

@@ -57,12 +57,12 @@ final class EventDispatcher {
 		Objects.requireNonNull(handler, "'handler' must not be null");
 		// A wrapper, so that the same handler can be subscribed twice.
 		EventHandler entry = new Subscription(handler);
-		this.handlers.compute(source, (id, present) -> {
+		this.handlers.compute(source, (_, present) -> {
 			List<EventHandler> list = (present != null) ? present : new CopyOnWriteArrayList<>();
 			list.add(entry);
 			return list;
 		});
-		return () -> this.handlers.computeIfPresent(source, (id, present) -> {
+		return () -> this.handlers.computeIfPresent(source, (_, present) -> {
 			present.remove(entry);
 			return (present.isEmpty()) ? null : present;
 		});

@@ -71,7 +71,7 @@ final class ExposedFuture<T> extends CompletableFuture<T> {
 	}
 
 	private CompletableFuture<?> arrival() {
-		return anyOf(this, this.source).handle((value, failure) -> true);
+		return anyOf(this, this.source).handle((_, _) -> true);
 	}
 
 	private void finishIfArrived() {

@@ -66,7 +66,7 @@ final class HeldAnswers {
 	 */
 	@Nullable NumberedEvent offer(NumberedEvent event, long barrier, long index) {
 		if (event.event().replacesEarlierEvents()) {
-			this.events.remove((held) -> true);
+			this.events.remove((_) -> true);
 			return event;
 		}
 		if (!hold(this.events, event, event.event().source(), barrier, index, event.event().weight())) {
@@ -125,7 +125,7 @@ final class HeldAnswers {
 	}
 
 	private static long lastIndex(List<? extends Held<?>> held) {
-		return (held.isEmpty()) ? 0 : held.get(held.size() - 1).index();
+		return (held.isEmpty()) ? 0 : held.getLast().index();
 	}
 
 	private boolean isPassed(Held<?> held) {
@@ -141,7 +141,7 @@ final class HeldAnswers {
 	 * @param seen the number of the last event that has arrived
 	 */
 	long eventsShown(long seen) {
-		return (this.events.items.isEmpty()) ? seen : this.events.items.get(0).item().number() - 1;
+		return (this.events.items.isEmpty()) ? seen : this.events.items.getFirst().item().number() - 1;
 	}
 
 	/**
@@ -174,7 +174,7 @@ final class HeldAnswers {
 	 * Returns the command that times out next, or null.
 	 */
 	@Nullable PendingCommand oldest() {
-		return (this.commands.items.isEmpty()) ? null : this.commands.items.get(0).item();
+		return (this.commands.items.isEmpty()) ? null : this.commands.items.getFirst().item();
 	}
 
 	/**
@@ -189,11 +189,11 @@ final class HeldAnswers {
 	 * @return the commands
 	 */
 	List<PendingCommand> clear() {
-		this.events.remove((held) -> true);
-		removeQueries((query) -> true);
+		this.events.remove((_) -> true);
+		removeQueries((_) -> true);
 		this.barriers.clear();
 		this.archived = 0;
-		return removeCommands((command) -> true);
+		return removeCommands((_) -> true);
 	}
 
 	private static <T> List<T> items(List<Held<T>> held) {

@@ -42,7 +42,7 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 	 */
 	public NodeSessions(List<SessionClient> sessions) {
 		this.sessions = List.copyOf(sessions);
-		this.combined = (sessions.size() > 1) ? new CombinedSession(this.sessions) : sessions.get(0);
+		this.combined = (sessions.size() > 1) ? new CombinedSession(this.sessions) : sessions.getFirst();
 	}
 
 	@Override
@@ -118,7 +118,7 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 		SessionClient own = this.sessions.stream()
 			.filter(SessionClient::isOwnThread)
 			.findFirst()
-			.orElse(this.sessions.get(0));
+			.orElse(this.sessions.getFirst());
 		List<CompletableFuture<Void>> others = new ArrayList<>();
 		for (SessionClient session : this.sessions) {
 			if (session != own) {

@@ -99,7 +99,7 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		void accessed(long session, @Nullable PrimitiveId primitive, boolean changes) {
 			Delivery delivery = this.deliveries.get(session);
 			Access access = new Access(session, (delivery != null) ? delivery.results().size() : 0, primitive, changes);
-			if (this.accesses.isEmpty() || !access.equals(this.accesses.get(this.accesses.size() - 1))) {
+			if (this.accesses.isEmpty() || !access.equals(this.accesses.getLast())) {
 				this.accesses.add(access);
 			}
 		}
@@ -143,7 +143,7 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		 * session learns of missed changes before it gets a grant.
 		 */
 		private static void dropReplaced(List<NumberedEvent> events) {
-			NumberedEvent resync = events.get(events.size() - 1);
+			NumberedEvent resync = events.getLast();
 			List<Event> kept = events.stream()
 				.map(NumberedEvent::event)
 				.filter((event) -> !event.isForListeners())
@@ -161,7 +161,7 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		}
 
 		private Delivery delivery(Long session) {
-			return this.deliveries.computeIfAbsent(session, (id) -> new Delivery(new ArrayList<>(), new ArrayList<>()));
+			return this.deliveries.computeIfAbsent(session, (_) -> new Delivery(new ArrayList<>(), new ArrayList<>()));
 		}
 
 		ApplyResult complete() {

@@ -147,7 +147,7 @@ final class BusService extends Service {
 			}
 			consumer = new Consumer(name);
 			this.consumers.add(request, consumer);
-			this.turns.computeIfAbsent(name, (key) -> new LinkedHashSet<>()).add(request);
+			this.turns.computeIfAbsent(name, (_) -> new LinkedHashSet<>()).add(request);
 		}
 		return new DeliveryMessages.Assignments(
 				consumer.tokens.stream().map((token) -> new Assignment(token, token, 1)).toList());
@@ -235,7 +235,7 @@ final class BusService extends Service {
 			for (Request request : head.turns()) {
 				Consumer consumer = this.consumers.get(request);
 				if (consumer != null) {
-					this.turns.computeIfAbsent(consumer.name, (key) -> new LinkedHashSet<>()).add(request);
+					this.turns.computeIfAbsent(consumer.name, (_) -> new LinkedHashSet<>()).add(request);
 				}
 			}
 			return;

@@ -196,7 +196,7 @@ final class Cells {
 	long putUntil(Bytes key, byte[] value, long deadline, Context context) {
 		long version = context.nextNumber();
 		@Nullable Cell[] replaced = new Cell[1];
-		Cell cell = Objects.requireNonNull(this.cells.compute(key, (same, present) -> {
+		Cell cell = Objects.requireNonNull(this.cells.compute(key, (_, present) -> {
 			replaced[0] = present;
 			// The tree keeps the first instance of a key, so another one would be a
 			// second copy.

@@ -179,8 +179,8 @@ final class ElectionService extends PublishingService {
 		if (names.isEmpty()) {
 			return new ElectionMessages.Leadership(null, null, 0, this.term, names);
 		}
-		long session = this.candidates.get(0).session;
-		return new ElectionMessages.Leadership(names.get(0), context.node(session), session, this.term, names);
+		long session = this.candidates.getFirst().session;
+		return new ElectionMessages.Leadership(names.getFirst(), context.node(session), session, this.term, names);
 	}
 
 	@Override
@@ -215,7 +215,7 @@ final class ElectionService extends PublishingService {
 	}
 
 	private @Nullable Candidate leader() {
-		return this.candidates.isEmpty() ? null : this.candidates.get(0);
+		return this.candidates.isEmpty() ? null : this.candidates.getFirst();
 	}
 
 	@Override

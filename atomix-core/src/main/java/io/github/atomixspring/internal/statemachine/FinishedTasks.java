@@ -204,7 +204,7 @@ final class FinishedTasks {
 	}
 
 	private static Iterator<SnapshotPart> chunks(PrimitiveId queue, long retention, List<Finished> records) {
-		return new SnapshotChunks<>(new Part(queue, retention, List.of(records.get(0))),
+		return new SnapshotChunks<>(new Part(queue, retention, List.of(records.getFirst())),
 				records.subList(1, records.size()), (task) -> (int) bytes(task),
 				(chunk) -> new Part(queue, retention, chunk));
 	}

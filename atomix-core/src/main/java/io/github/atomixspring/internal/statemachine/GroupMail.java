@@ -221,14 +221,14 @@ final class GroupMail {
 	}
 
 	private GroupQueue queue(String channel, String member) {
-		return this.channels.computeIfAbsent(channel, (name) -> new TreeMap<>()).computeIfAbsent(member, (id) -> {
+		return this.channels.computeIfAbsent(channel, (_) -> new TreeMap<>()).computeIfAbsent(member, (_) -> {
 			this.queues++;
 			return new GroupQueue();
 		});
 	}
 
 	private void remove(String channel, String member) {
-		this.channels.computeIfPresent(channel, (name, queues) -> {
+		this.channels.computeIfPresent(channel, (_, queues) -> {
 			if (queues.remove(member) != null) {
 				this.queues--;
 			}
@@ -361,7 +361,7 @@ final class GroupMail {
 		else {
 			setPresence(channel, queue, GroupQueue.VACANT);
 			vacate(channel, queue, strays);
-			queue.take((message) -> true).forEach((message) -> drop(member, message, context));
+			queue.take((_) -> true).forEach((message) -> drop(member, message, context));
 		}
 		if (queue.isUseless()) {
 			remove(channel, member);

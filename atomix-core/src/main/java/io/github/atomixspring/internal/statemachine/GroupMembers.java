@@ -154,7 +154,7 @@ final class GroupMembers {
 		Member entered = new Member(member.id(), context.nextNumber(), member.node(), member.session(),
 				member.persistent(), member.metadata());
 		this.candidates.put(entered.number(), entered.id());
-		this.sessions.computeIfAbsent(entered.session(), (session) -> new TreeSet<>()).add(entered.id());
+		this.sessions.computeIfAbsent(entered.session(), (_) -> new TreeSet<>()).add(entered.id());
 		elect(context);
 		return entered;
 	}
@@ -176,7 +176,7 @@ final class GroupMembers {
 		this.weight -= weight(member);
 		stopExpiry(member, context);
 		this.candidates.remove(member.number());
-		this.sessions.computeIfPresent(member.session(), (session, ids) -> {
+		this.sessions.computeIfPresent(member.session(), (_, ids) -> {
 			ids.remove(member.id());
 			return ids.isEmpty() ? null : ids;
 		});
@@ -289,7 +289,7 @@ final class GroupMembers {
 			put(member);
 			if (member.session() != 0) {
 				this.candidates.put(member.number(), member.id());
-				this.sessions.computeIfAbsent(member.session(), (session) -> new TreeSet<>()).add(member.id());
+				this.sessions.computeIfAbsent(member.session(), (_) -> new TreeSet<>()).add(member.id());
 			}
 			if (entry.deadline() != 0) {
 				startExpiry(new Expiry(member.id(), entry.deadline()), Bytes.of(member.number()), context);

@@ -79,8 +79,8 @@ final class LatchService extends Service {
 
 	private void open(Context context) {
 		List<Long> sessions = List.copyOf(this.waiters.sessions());
-		this.waiters.forEach(
-				(request, wait) -> context.send(request.session(), new LatchMessages.Opened(id(), request.number())));
+		this.waiters
+			.forEach((request, _) -> context.send(request.session(), new LatchMessages.Opened(id(), request.number())));
 		this.waiters.clear();
 		sessions.forEach((session) -> context.left(id(), session));
 	}
@@ -129,7 +129,7 @@ final class LatchService extends Service {
 	@Override
 	Iterator<SnapshotPart> capture() {
 		List<Request> waiting = new ArrayList<>(this.waiters.size());
-		this.waiters.forEach((request, wait) -> waiting.add(request));
+		this.waiters.forEach((request, _) -> waiting.add(request));
 		return List.<SnapshotPart>of(new Part(this.counted, waiting)).iterator();
 	}
 

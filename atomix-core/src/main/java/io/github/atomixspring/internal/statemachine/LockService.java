@@ -240,8 +240,8 @@ final class LockService extends Service {
 			stopTimer(Bytes.of(this.holder.token), this.holder.deadline, context);
 			context.send(request.session(), new LockMessages.Lost(id(), request.number(), this.holder.token));
 		}
-		this.waiters.forEach(
-				(request, lease) -> context.send(request.session(), new LockMessages.Lost(id(), request.number(), 0)));
+		this.waiters
+			.forEach((request, _) -> context.send(request.session(), new LockMessages.Lost(id(), request.number(), 0)));
 	}
 
 	@Override

@@ -466,7 +466,7 @@ final class QueueService extends PublishingService {
 		this.putters.forEach((request, content) -> items.add(item(Item.PUTTER, request, null, content)));
 		this.ready.forEach((request, element) -> items.add(item(Item.READY, request, element, element.content)));
 		this.reserved.forEach((request, element) -> items.add(item(Item.RESERVED, request, element, element.content)));
-		this.accepted.forEach((request, nothing) -> items.add(item(Item.ACCEPTED, request, null, null)));
+		this.accepted.forEach((request, _) -> items.add(item(Item.ACCEPTED, request, null, null)));
 		return new QueueCapture(this.elements.values().toArray(Element[]::new), items);
 	}
 

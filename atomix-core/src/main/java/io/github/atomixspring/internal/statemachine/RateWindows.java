@@ -58,7 +58,7 @@ final class RateWindows {
 		}
 		long room = take.limit() - slots.total();
 		if (room <= 0) {
-			int next = slots.minus(-room).list().get(0).timer();
+			int next = slots.minus(-room).list().getFirst().timer();
 			long left = Objects.requireNonNull(cells.map().get(timerKey(period, next))).deadline() - context.time();
 			return new Result.Number(-Math.max(1, Math.min(period, left)));
 		}

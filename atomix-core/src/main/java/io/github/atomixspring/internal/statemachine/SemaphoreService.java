@@ -138,7 +138,7 @@ final class SemaphoreService extends Service {
 	}
 
 	private void put(Request request, Holding holding) {
-		this.holdings.computeIfAbsent(request.session(), (session) -> new TreeMap<>()).put(request.number(), holding);
+		this.holdings.computeIfAbsent(request.session(), (_) -> new TreeMap<>()).put(request.number(), holding);
 		this.acquisitions++;
 		this.held += holding.permits;
 	}

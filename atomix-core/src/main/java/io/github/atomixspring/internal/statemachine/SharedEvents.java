@@ -44,7 +44,7 @@ final class SharedEvents {
 	List<NumberedEvent> share(List<NumberedEvent> events) {
 		return events.stream()
 			.map((numbered) -> new NumberedEvent(numbered.number(),
-					this.byDigest.computeIfAbsent(digest(numbered.event()), (key) -> numbered.event())))
+					this.byDigest.computeIfAbsent(digest(numbered.event()), (_) -> numbered.event())))
 			.toList();
 	}
 

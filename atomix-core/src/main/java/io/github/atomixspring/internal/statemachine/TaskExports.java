@@ -84,7 +84,7 @@ final class TaskExports {
 			this.indexes.pollFirstEntry();
 		}
 		return this.indexes.computeIfAbsent(maxNumber,
-				(key) -> Arrays.asList(tasks.get()
+				(_) -> Arrays.asList(tasks.get()
 					.filter((task) -> task.id() <= maxNumber)
 					.map((task) -> Entry.of(task, maxNumber))
 					.sorted()

@@ -83,7 +83,7 @@ final class TaskGroups {
 		if (name == null || name.isEmpty()) {
 			return this.ungrouped;
 		}
-		return this.named.computeIfAbsent(name, (absent) -> {
+		return this.named.computeIfAbsent(name, (_) -> {
 			this.footprint += Footprint.ofGroup(name);
 			return new QueuedGroup(name);
 		});

@@ -95,7 +95,7 @@ final class TaskLines {
 	}
 
 	private Line hold(QueuedTask task, Place place) {
-		Line line = this.lines.computeIfAbsent(place.key(), (key) -> new Line());
+		Line line = this.lines.computeIfAbsent(place.key(), (_) -> new Line());
 		if (line.holder == 0 && task.isInLine()) {
 			line.holder = task.id();
 		}

@@ -522,7 +522,7 @@ final class TaskService extends Service {
 
 	private int strictest(Function<Consumer, @Nullable Limit> limit) {
 		int[] tasks = { 0 };
-		this.consumers.forEach((request, consumer) -> tasks[0] = Limit.stricter(tasks[0], limit.apply(consumer)));
+		this.consumers.forEach((_, consumer) -> tasks[0] = Limit.stricter(tasks[0], limit.apply(consumer)));
 		return tasks[0];
 	}
 

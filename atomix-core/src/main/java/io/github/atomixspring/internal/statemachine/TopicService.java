@@ -228,7 +228,7 @@ final class TopicService extends PublishingService {
 				this.receipts.await(awaited.request(), awaited.number());
 			}
 		}
-		topic.unacknowledged().forEach((entry) -> expect(entry.session(), entry.numbers().get(0)));
+		topic.unacknowledged().forEach((entry) -> expect(entry.session(), entry.numbers().getFirst()));
 	}
 
 	/**

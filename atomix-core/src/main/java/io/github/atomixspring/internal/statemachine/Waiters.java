@@ -73,7 +73,7 @@ final class Waiters<W> {
 	@Nullable W remove(Request request) {
 		W removed = this.waiting.remove(request);
 		if (removed != null) {
-			this.counts.computeIfPresent(request.session(), (session, count) -> (count > 1) ? count - 1 : null);
+			this.counts.computeIfPresent(request.session(), (_, count) -> (count > 1) ? count - 1 : null);
 		}
 		return removed;
 	}

@@ -52,7 +52,7 @@ final class Wills {
 	}
 
 	void leave(long session, byte @Nullable [] message) {
-		this.messages.compute(session, (same, earlier) -> message);
+		this.messages.compute(session, (_, _) -> message);
 	}
 
 	Set<Long> sessions() {

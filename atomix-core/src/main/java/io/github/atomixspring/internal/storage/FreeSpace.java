@@ -27,7 +27,7 @@ public interface FreeSpace {
 	/**
 	 * Always has room.
 	 */
-	FreeSpace ENOUGH = (bytes) -> {
+	FreeSpace ENOUGH = (_) -> {
 	};
 
 	/**

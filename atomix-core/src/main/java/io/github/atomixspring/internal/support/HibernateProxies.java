@@ -77,7 +77,7 @@ public final class HibernateProxies {
 	public static Object unwrapIfLoaded(Object value) {
 		return INITIALIZERS.get(value.getClass())
 			.filter((initializer) -> Boolean.FALSE.equals(call(initializer, value, "isUninitialized")))
-			.map((initializer) -> unwrap(value))
+			.map((_) -> unwrap(value))
 			.orElse(value);
 	}
 

@@ -36,7 +36,7 @@ final class MemberParser {
 	private final List<String> entries;
 
 	// Its messages show the entries as they were written.
-	private final MemberRules rules = new MemberRules((name, value, reason, action) -> invalid(reason, action));
+	private final MemberRules rules = new MemberRules((_, _, reason, action) -> invalid(reason, action));
 
 	private MemberParser(String property, List<String> entries) {
 		this.property = property;

@@ -130,7 +130,7 @@ record PrimitiveKind<P extends DeclaredPrimitive, O>(Class<? extends Distributed
 		}
 
 		PrimitiveKind<P, String> from(Function<Atomix, Function<String, DistributedPrimitive>> source) {
-			return from(PrimitiveSpec::name, (atomix, name, options) -> source.apply(atomix).apply(name));
+			return from(PrimitiveSpec::name, (atomix, name, _) -> source.apply(atomix).apply(name));
 		}
 
 		<O> PrimitiveKind<P, O> from(Function<PrimitiveSpec<P>, O> options, Source<O> source) {

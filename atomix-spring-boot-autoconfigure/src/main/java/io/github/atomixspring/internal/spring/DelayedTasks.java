@@ -88,7 +88,7 @@ public final class DelayedTasks {
 			CompletableFuture<T> future, T value, Duration timeout) {
 		if (!future.isDone()) {
 			Registration timer = schedule(scheduler, timeout, () -> future.complete(value));
-			future.whenComplete((result, failure) -> timer.close());
+			future.whenComplete((_, _) -> timer.close());
 		}
 		return future;
 	}

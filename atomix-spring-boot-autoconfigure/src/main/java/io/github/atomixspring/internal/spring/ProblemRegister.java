@@ -141,7 +141,7 @@ public final class ProblemRegister {
 	}
 
 	private Set<Source> sources(Topic topic) {
-		return this.sources.computeIfAbsent(topic, (absent) -> new LinkedHashSet<>());
+		return this.sources.computeIfAbsent(topic, (_) -> new LinkedHashSet<>());
 	}
 
 	/**

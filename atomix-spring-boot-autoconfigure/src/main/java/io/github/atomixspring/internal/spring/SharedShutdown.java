@@ -171,7 +171,7 @@ public final class SharedShutdown implements SmartLifecycle {
 	}
 
 	private CompletableFuture<Boolean> within(Duration timeout, CompletableFuture<?> future) {
-		return DelayedTasks.completeOnTimeout(this.scheduler, future.handle((result, ex) -> true), false, timeout);
+		return DelayedTasks.completeOnTimeout(this.scheduler, future.handle((_, _) -> true), false, timeout);
 	}
 
 	@Override

@@ -43,7 +43,7 @@ public final class SuspendingFunctions {
 	public static @Nullable Object runBlocking(Object target, Method function, Object[] arguments)
 			throws InterruptedException {
 		ReflectionUtils.makeAccessible(function);
-		return BuildersKt.runBlocking(EmptyCoroutineContext.INSTANCE, (scope, continuation) -> {
+		return BuildersKt.runBlocking(EmptyCoroutineContext.INSTANCE, (_, continuation) -> {
 			arguments[arguments.length - 1] = continuation;
 			try {
 				return function.invoke(target, arguments);

@@ -147,12 +147,12 @@ class AtomixOperations {
 				: candidates.stream()
 					.filter(Pattern.compile(Pattern.quote(member) + "-[0-9a-f]{8}").asMatchPredicate())
 					.toList();
-		if (meant.size() != 1 || !await(election.anoint(meant.get(0)))) {
+		if (meant.size() != 1 || !await(election.anoint(meant.getFirst()))) {
 			throw new NotDoneException(Outcome.REFUSED,
 					"Election '" + name + "' has " + ((meant.size() > 1) ? "several candidates" : "no candidate")
 							+ " of '" + member + "': give one of " + candidates + " as 'member'");
 		}
-		return "Candidate '" + meant.get(0) + "' leads '" + name
+		return "Candidate '" + meant.getFirst() + "' leads '" + name
 				+ "'; the work of the previous leader was not waited for";
 	}
 
@@ -225,7 +225,7 @@ class AtomixOperations {
 		ClusterReport report = await(CompletableFuture.supplyAsync(replica::clusterReport, AtomixOperations::run));
 		while (!missing(report, index).isEmpty() && deadline - scheduler.nanoTime() > 0) {
 			report = await(scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
-				.thenApplyAsync((paused) -> replica.clusterReport(), AtomixOperations::run));
+				.thenApplyAsync((_) -> replica.clusterReport(), AtomixOperations::run));
 		}
 		return compared(report, index);
 	}

@@ -70,7 +70,7 @@ public record WorkProblems(int maxNamed) {
 						+ " failing. The log and the list of its tasks say why");
 		add(problems, inventory, "no listener",
 				(queue) -> figure(queue, "pending") + figure(queue, "delayed") > 0 && figure(queue, "consumers") == 0,
-				(queue) -> "waiting tasks, but no instance listens to it");
+				(_) -> "waiting tasks, but no instance listens to it");
 		return problems;
 	}
 

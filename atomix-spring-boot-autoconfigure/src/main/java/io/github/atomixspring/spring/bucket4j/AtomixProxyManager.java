@@ -156,7 +156,7 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 		getClientSideConfig().getRequestTimeoutNanos().ifPresent((nanos) -> {
 			Registration timeout = DelayedTasks.schedule(this.scheduler, Duration.ofNanos(nanos),
 					() -> result.completeExceptionally(new TimeoutException()));
-			result.whenComplete((answer, ex) -> timeout.close());
+			result.whenComplete((_, _) -> timeout.close());
 		});
 		CompletableFuture<@Nullable Throwable> turn = new CompletableFuture<>();
 		CompletableFuture<@Nullable Throwable> previous = Objects.requireNonNullElse(this.turns.put(key, turn),

@@ -137,7 +137,7 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	private ValueType fits(CacheOperationInvocationContext<?> context) {
 		Class<?> target = AopProxyUtils.ultimateTargetClass(context.getTarget());
-		return this.results.computeIfAbsent(new MethodClassKey(context.getMethod(), target), (key) -> ValueType
+		return this.results.computeIfAbsent(new MethodClassKey(context.getMethod(), target), (_) -> ValueType
 			.of(CachedReturnTypes.unwrap(ResolvableType.forMethodReturnType(context.getMethod(), target))));
 	}
 

@@ -221,7 +221,7 @@ final class CacheClaims {
 
 	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited,
 			Reader reader) {
-		return CacheFutures.attempt(() -> mark(key, handle, waited, reader)).whenComplete((claim, ex) -> {
+		return CacheFutures.attempt(() -> mark(key, handle, waited, reader)).whenComplete((claim, _) -> {
 			if (claim == null) {
 				handle.unlock();
 			}

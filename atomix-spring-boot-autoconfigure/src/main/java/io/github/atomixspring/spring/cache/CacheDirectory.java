@@ -69,7 +69,7 @@ record CacheDirectory(Atomix atomix, String prefix) {
 		CacheFutures
 			.attempt(() -> (timeToLive != null) ? map().async().put(name, "", timeToLive.plus(MARGIN))
 					: map().async().put(name, ""))
-			.whenComplete((previous, ex) -> {
+			.whenComplete((_, ex) -> {
 				if (ex != null && Outages.isOutage(AtomixException.unwrap(ex))) {
 					DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name, timeToLive));
 				}

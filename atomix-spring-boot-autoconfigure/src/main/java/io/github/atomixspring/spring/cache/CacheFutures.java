@@ -35,7 +35,7 @@ final class CacheFutures {
 	 */
 	static <T extends @Nullable Object> CompletableFuture<T> awaitIf(boolean blocking, CompletableFuture<T> future) {
 		if (blocking && !future.isDone()) {
-			Waits.join(future.handle((value, ex) -> true));
+			Waits.join(future.handle((_, _) -> true));
 		}
 		return future;
 	}

@@ -173,7 +173,7 @@ final class CacheLoads<K, E> {
 	private CompletableFuture<ValueWrapper> join(Call<K> call, Load<E> load) {
 		boolean blocking = call.waiting() != Waiting.NEVER;
 		return waitFor(call, load.loading, blocking)
-			.thenCompose((loading) -> waitFor(call, load.value, call.waiting() == Waiting.FOR_VALUE))
+			.thenCompose((_) -> waitFor(call, load.value, call.waiting() == Waiting.FOR_VALUE))
 			.thenCompose((shared) -> {
 				if (call.reader().usable(shared) != null
 						&& (call.waiting() != Waiting.FOR_VALUE || !this.store.hasChangedKeys())) {
@@ -194,7 +194,7 @@ final class CacheLoads<K, E> {
 		if (limit != null && !own.isDone()) {
 			Registration timer = DelayedTasks.schedule(this.scheduler, remaining(call),
 					() -> own.completeExceptionally(timedOut(this.name, limit)));
-			own.whenComplete((value, ex) -> timer.close());
+			own.whenComplete((_, _) -> timer.close());
 		}
 		return CacheFutures.awaitIf(blocking, own);
 	}
@@ -316,7 +316,7 @@ final class CacheLoads<K, E> {
 		}
 		CompletableFuture<ValueWrapper> stored = CacheFutures
 			.attempt(() -> limit(call.key(), claim, call.reader()).store(this.store.encode(value.get()))
-				.thenApply((done) -> value));
+				.thenApply((_) -> value));
 		return CacheFutures.awaitIf(call.waiting() == Waiting.FOR_VALUE, stored).exceptionally((ex) -> {
 			if (!(AtomixException.unwrap(ex) instanceof RuntimeException failure)) {
 				throw new CompletionException(AtomixException.unwrap(ex));

@@ -97,7 +97,7 @@ final class CacheOutage {
 	static CacheOutage of(Session session) {
 		CacheOutage outage = new CacheOutage(Schedulers.of(session),
 				() -> session instanceof SchedulerProvider node && node.isStarting());
-		session.addListener((id, state) -> {
+		session.addListener((_, state) -> {
 			if (state == SessionState.CONNECTED) {
 				outage.answered();
 			}

@@ -315,7 +315,7 @@ interface CacheStore<K, E> {
 			Predicate<@Nullable Object> fits, List<Long> holds, Mark called) {
 
 		/** Lets every value fit. */
-		static final Predicate<@Nullable Object> ANY = (value) -> true;
+		static final Predicate<@Nullable Object> ANY = (_) -> true;
 
 		@Nullable Long began() {
 			return (this.scope != null) ? this.scope.began() : null;

@@ -179,7 +179,7 @@ final class CacheValues {
 	 * @return its bytes, or null after any failure, which is reported
 	 */
 	byte @Nullable [] encodeAfterCommit(Object value) {
-		return encodeOrReport(value, (cause) -> true);
+		return encodeOrReport(value, (_) -> true);
 	}
 
 	private byte @Nullable [] encodeOrReport(Object value, Predicate<@Nullable Throwable> tolerated) {

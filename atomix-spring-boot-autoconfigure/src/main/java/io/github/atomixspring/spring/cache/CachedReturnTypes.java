@@ -91,7 +91,8 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	private @Nullable CachedMethod findDecidingMethod(String cache) {
 		List<CachedMethod> deciding = methods(cache).filter((method) -> !method.namesManager()).toList();
 		boolean same = deciding.stream().map((method) -> method.result().toString()).distinct().count() == 1;
-		return (same && deciding.get(0).needsCodec() && deciding.get(0).isConcrete()) ? deciding.get(0) : null;
+		return (same && deciding.getFirst().needsCodec() && deciding.getFirst().isConcrete()) ? deciding.getFirst()
+				: null;
 	}
 
 	/**

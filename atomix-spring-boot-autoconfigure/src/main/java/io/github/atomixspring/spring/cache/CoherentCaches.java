@@ -101,7 +101,7 @@ final class CoherentCaches {
 				// each time.
 				boolean stale = !this.latest.containsKey(name) || !NativeCaches.isEmpty(values);
 				sweep(name);
-				slot = this.slots.computeIfAbsent(identity, (absent) -> new Slot(identity, values, stale));
+				slot = this.slots.computeIfAbsent(identity, (_) -> new Slot(identity, values, stale));
 			}
 			if (slot.values.refersTo((values != null) ? values : slot)) {
 				CoherentCache pinned = slot.pinned;

@@ -137,7 +137,7 @@ final class CustomCache implements Cache {
 	}
 
 	void hold(Object transaction, @Nullable Object key, boolean written) {
-		Map<Object, Boolean> keys = this.held.computeIfAbsent(transaction, (absent) -> new ConcurrentHashMap<>());
+		Map<Object, Boolean> keys = this.held.computeIfAbsent(transaction, (_) -> new ConcurrentHashMap<>());
 		keys.merge((key != null && keys.size() < MAX_HELD_KEYS) ? key : ALL_KEYS, written, Boolean::logicalOr);
 	}
 
@@ -349,7 +349,7 @@ final class CustomCache implements Cache {
 	void clearIfKeysChange() {
 		if (this.changesKeys) {
 			// Unlike clear(), this does not wait for each load that is running.
-			NativeCaches.entries(this.nativeCache).keySet().removeIf((key) -> true);
+			NativeCaches.entries(this.nativeCache).keySet().removeIf((_) -> true);
 		}
 	}
 
@@ -403,12 +403,12 @@ final class CustomCache implements Cache {
 			// A lookup would run the cache's own loader, and an eviction would wait for a
 			// load.
 			if (!NativeCaches.hasLoader(CustomCache.this.nativeCache) && !CustomCache.this.loads.isLoading(this.key)
-					&& Boolean.TRUE.equals(callOrClear((unused) -> has(this.cache, this.key, this.value.get())))) {
+					&& Boolean.TRUE.equals(callOrClear((_) -> has(this.cache, this.key, this.value.get())))) {
 				this.cache.evict(this.key);
 				return;
 			}
 			this.entries.clear();
-			callOrClear((unused) -> ImmediateEviction.clear(this.cache));
+			callOrClear((_) -> ImmediateEviction.clear(this.cache));
 		}
 
 	}

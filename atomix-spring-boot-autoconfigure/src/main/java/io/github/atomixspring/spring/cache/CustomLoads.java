@@ -157,7 +157,7 @@ final class CustomLoads {
 		try {
 			load = attempt.make(() -> cache.retrieve(key, () -> {
 				attempt.loaderCalled = true;
-				return loader.get().whenComplete((value, ex) -> loaded.complete(null));
+				return loader.get().whenComplete((_, _) -> loaded.complete(null));
 			}));
 		}
 		finally {
@@ -170,7 +170,7 @@ final class CustomLoads {
 		}
 		begun.accept(load);
 		// A copy, because the end of the load must be noted even if its caller cancels.
-		return load.whenComplete((value, ex) -> endOnceNoted.run()).copy();
+		return load.whenComplete((_, _) -> endOnceNoted.run()).copy();
 	}
 
 	/**

@@ -160,7 +160,7 @@ final class Evictions {
 	}
 
 	void add(Receiver cache) {
-		List.of(cache.name(), cache.ownName()).forEach((name) -> this.caches.compute(name, (same, known) -> {
+		List.of(cache.name(), cache.ownName()).forEach((name) -> this.caches.compute(name, (_, known) -> {
 			Set<Receiver> named = (known != null) ? known : ConcurrentHashMap.newKeySet();
 			named.add(cache);
 			return named;
@@ -170,7 +170,7 @@ final class Evictions {
 	void remove(Receiver cache) {
 		List.of(cache.name(), cache.ownName())
 			.forEach((name) -> this.caches.computeIfPresent(name,
-					(same, named) -> (named.remove(cache) && named.isEmpty()) ? null : named));
+					(_, named) -> (named.remove(cache) && named.isEmpty()) ? null : named));
 	}
 
 	void warnOfChangedKeys(String cache, Class<?> type) {
@@ -193,14 +193,14 @@ final class Evictions {
 				() -> this.topic.async().subscribeLeased(new Listener()).thenApply(Registration.class::cast));
 		this.registration = retrying;
 		retrying.open();
-		this.sessionListener.set(this.session.addListener((id, state) -> warnIfBypassed(state)));
+		this.sessionListener.set(this.session.addListener((_, state) -> warnIfBypassed(state)));
 		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
 		// The start waits briefly for the subscription, so that even the first calls are
 		// cached.
 		CompletableFuture<Void> subscribed = retrying.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased)
-			.thenCompose((current) -> leaveWill());
-		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
+			.thenCompose((_) -> leaveWill());
+		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((_) -> {
 			logger.info("Local caches are bypassed until this instance is connected to its cluster");
 			return null;
 		}));
@@ -376,7 +376,7 @@ final class Evictions {
 	private void clearEverywhere(String cache) {
 		if (isRunning() && this.cachesToClear.remove(cache)) {
 			CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(this.sender, cache, null)))
-				.whenComplete((done, failure) -> {
+				.whenComplete((_, failure) -> {
 					if (failure != null) {
 						clearLater(cache);
 					}

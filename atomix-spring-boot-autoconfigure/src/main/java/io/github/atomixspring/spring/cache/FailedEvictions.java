@@ -129,7 +129,7 @@ final class FailedEvictions {
 		}
 		CompletableFuture.completedFuture(this.map.async())
 			.thenCompose((async) -> (all) ? async.clear() : remove(async, failedKeys))
-			.whenComplete((done, failure) -> {
+			.whenComplete((_, failure) -> {
 				if (failure == null) {
 					settle(last);
 				}
@@ -142,8 +142,8 @@ final class FailedEvictions {
 
 	// One key goes first, so that an attempt during the outage costs one command.
 	private static CompletableFuture<Void> remove(AsyncDistributedMap<byte[], byte[]> map, List<ByteBuffer> keys) {
-		return map.remove(keys.get(0).array())
-			.thenCompose((first) -> Futures.allOf(keys.stream().skip(1).map((key) -> map.remove(key.array()))));
+		return map.remove(keys.getFirst().array())
+			.thenCompose((_) -> Futures.allOf(keys.stream().skip(1).map((key) -> map.remove(key.array()))));
 	}
 
 	private synchronized void settle(long last) {

@@ -123,7 +123,7 @@ final class LoadingEntries extends CaffeineEntries {
 		readLock().lock();
 		try {
 			return this.running.computeIfAbsent(key,
-					(absent) -> new Load(this.since.getAsLong(), Thread.currentThread(), new CompletableFuture<>()));
+					(_) -> new Load(this.since.getAsLong(), Thread.currentThread(), new CompletableFuture<>()));
 		}
 		finally {
 			readLock().unlock();

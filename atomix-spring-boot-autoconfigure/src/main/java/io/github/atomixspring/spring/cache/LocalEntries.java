@@ -240,7 +240,7 @@ class LocalEntries {
 			// Another transaction can only still hold the place for the same value, and
 			// keeps it.
 			Reserved own = (unchanged) ? new Reserved(owner, fingerprint) : null;
-			return this.reserved.compute(key, (same, place) -> (place != null && place.owner() != owner) ? place : own);
+			return this.reserved.compute(key, (_, place) -> (place != null && place.owner() != owner) ? place : own);
 		});
 	}
 
@@ -296,7 +296,7 @@ class LocalEntries {
 				this.stamps.evict(null, caller);
 				return removeOrPostpone(this.target::invalidate);
 			}
-			this.reserved.computeIfPresent(key, (same, place) -> (place.owner() != owner) ? null : place);
+			this.reserved.computeIfPresent(key, (_, place) -> (place.owner() != owner) ? null : place);
 			this.stamps.evict(key, caller);
 			return removeOrPostpone(() -> remove(key));
 		});
@@ -325,8 +325,8 @@ class LocalEntries {
 
 	private boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable PendingChanges<?, ?> owner, long caller) {
 		return exclusively(() -> {
-			this.reserved.computeIfPresent(key, (same,
-					place) -> (place.owner() == owner || fingerprint.equals(place.fingerprint())) ? place : null);
+			this.reserved.computeIfPresent(key,
+					(_, place) -> (place.owner() == owner || fingerprint.equals(place.fingerprint())) ? place : null);
 			this.stamps.put(key, fingerprint, caller);
 			return removeOrPostpone(() -> {
 				ValueWrapper held = peek(key);

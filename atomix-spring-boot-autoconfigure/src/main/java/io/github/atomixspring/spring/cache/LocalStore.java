@@ -195,7 +195,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	// might not fit into the heap, since the cache can have soft or weak values itself.
 	@Override
 	public Limits<ValueWrapper> limits() {
-		return new Limits<>(true, this.entries.maxPendingValues(), (entry) -> 0);
+		return new Limits<>(true, this.entries.maxPendingValues(), (_) -> 0);
 	}
 
 	@Override
@@ -328,7 +328,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			return (coming != null) ? coming : this.entries.find(key);
 		});
 		if (present == null) {
-			onStored.accept(encode(value), (last) -> true);
+			onStored.accept(encode(value), (_) -> true);
 			send(Collections.singletonMap(key, fingerprint(value, true)), false);
 		}
 		return present;

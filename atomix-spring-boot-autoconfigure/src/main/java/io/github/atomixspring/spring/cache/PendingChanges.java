@@ -214,7 +214,7 @@ final class PendingChanges<K, E> {
 	 */
 	synchronized void dropValues() {
 		this.values.clear();
-		this.changes.replaceAll((key, change) -> new Change<>(this));
+		this.changes.replaceAll((_, _) -> new Change<>(this));
 		this.weight.set(0);
 	}
 
@@ -326,7 +326,7 @@ final class PendingChanges<K, E> {
 
 		CompletableFuture<ValueWrapper> share(CompletableFuture<ValueWrapper> running) {
 			this.load = running;
-			return running.whenComplete((value, ex) -> this.load = null);
+			return running.whenComplete((_, _) -> this.load = null);
 		}
 
 		@Nullable CompletableFuture<ValueWrapper> runningLoad() {

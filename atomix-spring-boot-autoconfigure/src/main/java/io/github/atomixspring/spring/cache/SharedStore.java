@@ -202,7 +202,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		return CacheFutures.attempt(() -> {
 			requireAnswers(key.bytes());
 			this.outage.asked();
-			return this.map.async().get(key.bytes()).whenComplete((value, ex) -> answered(ex));
+			return this.map.async().get(key.bytes()).whenComplete((_, ex) -> answered(ex));
 		});
 	}
 
@@ -250,7 +250,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public BooleanSupplier watch(Key key, PendingChanges<Key, byte[]> transaction) {
 		Predicate<byte @Nullable []> unchanged = ifAvailable(key,
-				() -> this.claims.watch(key.bytes(), transaction.id(), (write) -> send(write, false)), (seen) -> false);
+				() -> this.claims.watch(key.bytes(), transaction.id(), (write) -> send(write, false)), (_) -> false);
 		return () -> ifAvailable(key, () -> unchanged.test(read(key)), false);
 	}
 
@@ -329,7 +329,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		if (value == null || !EntitySearch.hasEntity(value)) {
 			return place;
 		}
-		return (entry) -> {
+		return (_) -> {
 			byte[] committed = this.values.encodeAfterCommit(value);
 			return committed != null && place.store(committed);
 		};
@@ -522,7 +522,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	private Written send(Write write, boolean required) {
-		return write((map) -> this.writes.send(write, required));
+		return write((_) -> this.writes.send(write, required));
 	}
 
 	boolean isFailFast() {

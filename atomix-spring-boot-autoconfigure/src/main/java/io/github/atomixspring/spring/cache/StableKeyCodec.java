@@ -109,7 +109,7 @@ final class StableKeyCodec implements Codec<Object> {
 	private final Consumer<Class<?>> named;
 
 	StableKeyCodec() {
-		this((type) -> {
+		this((_) -> {
 		});
 	}
 

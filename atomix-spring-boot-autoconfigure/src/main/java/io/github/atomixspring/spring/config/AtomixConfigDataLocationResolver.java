@@ -138,7 +138,7 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 		}
 		String cluster = "cluster '" + atomix.getCluster().getName() + "' "
 				+ ((hasMembers(atomix)) ? "with the members " + atomix.getCluster().getMembers() : "of the registry");
-		bootstrap.register(ImportedMaps.class, (registry) -> new ImportedMaps(cluster, clients, config.getTimeout()));
+		bootstrap.register(ImportedMaps.class, (_) -> new ImportedMaps(cluster, clients, config.getTimeout()));
 		bootstrap.addCloseListener((event) -> ImportedMaps.of(event.getBootstrapContext()).started());
 	}
 

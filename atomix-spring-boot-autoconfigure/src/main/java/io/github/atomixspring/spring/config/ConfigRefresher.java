@@ -110,7 +110,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 		maps.names().forEach((name) -> {
 			RetryingRegistration<Registration> listener = RetryingRegistration.ofListener(Schedulers.of(this.atomix),
 					"Listener of the configuration in map '" + name + "'",
-					() -> ImportedMaps.map(this.atomix, name).async().addListener((change) -> changed(maps)));
+					() -> ImportedMaps.map(this.atomix, name).async().addListener((_) -> changed(maps)));
 			this.listeners.add(listener);
 			listener.registered().thenRun(() -> changed(maps));
 			listener.open();

@@ -207,7 +207,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		if (copies.size() != 1 || (persistence != null && persistence.state() == State.ON)) {
 			return null;
 		}
-		String only = "Instance '" + copies.get(0).member().id() + "' has the only copy of the data";
+		String only = "Instance '" + copies.getFirst().member().id() + "' has the only copy of the data";
 		if (registry == null) {
 			return only + ", on its disk. That is fine for development. In production, use a registry or three members";
 		}

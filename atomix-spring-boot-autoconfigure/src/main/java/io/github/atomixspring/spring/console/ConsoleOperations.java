@@ -209,12 +209,12 @@ final class ConsoleOperations {
 	private String pauseGroup(ConsoleArguments arguments) {
 		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
 		if (arguments.optional("minutes", "").isEmpty()) {
-			return group(arguments, admin::pauseGroup, (done) -> "was paused");
+			return group(arguments, admin::pauseGroup, (_) -> "was paused");
 		}
 		long minutes = arguments.number("minutes");
 		Assert.isTrue(minutes > 0 && minutes < 1_000_000_000, "'minutes' must be positive, and have at most 9 digits");
 		return group(arguments, (queue, group) -> admin.pauseGroup(queue, group, Duration.ofMinutes(minutes)),
-				(done) -> "was paused for " + minutes + " min");
+				(_) -> "was paused for " + minutes + " min");
 	}
 
 	private <T> String group(ConsoleArguments arguments, BiFunction<String, String, CompletableFuture<T>> operation,

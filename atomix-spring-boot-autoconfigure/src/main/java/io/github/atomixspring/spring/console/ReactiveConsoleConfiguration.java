@@ -91,12 +91,12 @@ class ReactiveConsoleConfiguration {
 	 */
 	static RouterFunction<ServerResponse> routes(@Nullable Console console) {
 		if (console == null) {
-			return (request) -> Mono.empty();
+			return (_) -> Mono.empty();
 		}
 		String path = console.path();
 		return RouterFunctions.route()
-			.GET(path, (request) -> send(() -> console.page(false)))
-			.GET(path + "/", (request) -> send(() -> console.page(true)))
+			.GET(path, (_) -> send(() -> console.page(false)))
+			.GET(path + "/", (_) -> send(() -> console.page(true)))
 			.GET(path + "/csrf",
 					(request) -> csrf(request)
 						.flatMap((token) -> send(() -> console.csrf(request.headers().asHttpHeaders(), token))))
@@ -130,7 +130,7 @@ class ReactiveConsoleConfiguration {
 			.subscribeOn(Schedulers.boundedElastic())
 			.flatMap((answer) -> ServerResponse.status(answer.status())
 				.headers(answer::addHeaders)
-				.body((response, context) -> response
+				.body((response, _) -> response
 					.writeWith(Mono.fromSupplier(() -> response.bufferFactory().wrap(answer.bytes())))));
 	}
 

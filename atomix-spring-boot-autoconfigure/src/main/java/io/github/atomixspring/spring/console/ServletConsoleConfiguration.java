@@ -76,12 +76,12 @@ class ServletConsoleConfiguration {
 	 */
 	static RouterFunction<ServerResponse> routes(@Nullable Console console) {
 		if (console == null) {
-			return (request) -> Optional.empty();
+			return (_) -> Optional.empty();
 		}
 		String path = console.path();
 		return RouterFunctions.route()
-			.GET(path, (request) -> send(console.page(false)))
-			.GET(path + "/", (request) -> send(console.page(true)))
+			.GET(path, (_) -> send(console.page(false)))
+			.GET(path + "/", (_) -> send(console.page(true)))
 			.GET(path + "/csrf", (request) -> send(console.csrf(request.headers().asHttpHeaders(), csrf(request))))
 			.GET(path + "/{name}",
 					(request) -> send(console.get(request.pathVariable("name"), request.params().toSingleValueMap())))
@@ -104,7 +104,7 @@ class ServletConsoleConfiguration {
 
 	private static ServerResponse send(ConsoleResponse answer) {
 		// Past the message converters, which the application may have replaced.
-		return ServerResponse.status(answer.status()).headers(answer::addHeaders).build((request, response) -> {
+		return ServerResponse.status(answer.status()).headers(answer::addHeaders).build((_, response) -> {
 			response.getOutputStream().write(answer.bytes());
 			return null;
 		});

@@ -192,11 +192,11 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 			Map<String, List<ServiceInstance>> up = new LinkedHashMap<>();
 			for (RegisteredInstance registered : all.values()) {
 				if (registered.status() == InstanceStatus.UP) {
-					up.computeIfAbsent(registered.instance().getServiceId(), (service) -> new ArrayList<>())
+					up.computeIfAbsent(registered.instance().getServiceId(), (_) -> new ArrayList<>())
 						.add(registered.instance());
 				}
 			}
-			up.replaceAll((service, instances) -> List.copyOf(instances));
+			up.replaceAll((_, instances) -> List.copyOf(instances));
 			return new Instances(all, up);
 		}
 

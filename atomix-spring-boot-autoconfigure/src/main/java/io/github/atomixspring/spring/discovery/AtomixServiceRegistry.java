@@ -108,7 +108,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 		Assert.isTrue(registration.getPort() > 0, () -> registration + " has no port");
 		RegisteredInstance instance = new RegisteredInstance(registration.toInstance(),
 				registration.getInitialStatus());
-		this.instanceRegistrations.compute(registration.getInstanceId(), (id, present) -> {
+		this.instanceRegistrations.compute(registration.getInstanceId(), (_, present) -> {
 			if (present == null) {
 				return new InstanceRegistration(Schedulers.of(this.atomix),
 						AtomixServiceCatalog.openGroup(this.atomix, this.group), instance);

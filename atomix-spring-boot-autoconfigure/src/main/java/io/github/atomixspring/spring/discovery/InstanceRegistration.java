@@ -90,7 +90,7 @@ final class InstanceRegistration {
 				.map(RetryingRegistration::close)
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.add(member);
-			CompletableFuture.allOf(underWay).whenComplete((nothing, failure) -> member.open());
+			CompletableFuture.allOf(underWay).whenComplete((_, _) -> member.open());
 		}
 		member.registered().thenRun(() -> {
 			logger.info(instance.instance() + " is registered as " + instance.status());

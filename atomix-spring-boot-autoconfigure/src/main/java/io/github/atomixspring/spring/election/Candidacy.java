@@ -240,7 +240,7 @@ class Candidacy {
 	 * @param threadFactory makes the thread that enters
 	 */
 	void enterAgain(ThreadFactory threadFactory) {
-		resign().whenComplete((left, ex) -> {
+		resign().whenComplete((_, ex) -> {
 			if (ex != null) {
 				logger.warn("The leadership of '" + election() + "' may not have been released: " + ex.getMessage());
 			}

@@ -327,7 +327,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 	 * @return completes when it has ended or the time is over
 	 */
 	private CompletableFuture<Void> limited(CompletableFuture<Void> work, Duration timeout) {
-		return DelayedTasks.completeOnTimeout(scheduler(), work.thenApply((ended) -> true), false, timeout)
+		return DelayedTasks.completeOnTimeout(scheduler(), work.thenApply((_) -> true), false, timeout)
 			.thenAccept((inTime) -> {
 				if (!inTime) {
 					logger.warn("The work of the leader is still running after " + timeout.toSeconds()

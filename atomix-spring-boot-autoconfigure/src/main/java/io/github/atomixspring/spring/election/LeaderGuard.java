@@ -62,13 +62,12 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		// Other methods wait on the thread of their caller.
 		List<Hold> awaited = (decision instanceof LeaderPermit permit
 				&& this.guarded.resultKind() == ResultKind.REACTIVE) ? permit.holds() : List.of();
-		return new Request(FormerHolders.awaitAsync(awaited, DaemonThreads.PER_TASK).thenApply((ended) -> decision),
-				() -> {
-					if (work != null) {
-						work.close();
-					}
-					return CompletableFuture.completedFuture(null);
-				});
+		return new Request(FormerHolders.awaitAsync(awaited, DaemonThreads.PER_TASK).thenApply((_) -> decision), () -> {
+			if (work != null) {
+				work.close();
+			}
+			return CompletableFuture.completedFuture(null);
+		});
 	}
 
 	private static @Nullable Registration beginWork(Leadership leadership) {
@@ -176,7 +175,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		private CompletableFuture<?> cancelWhenRevoked(CompletableFuture<?> work) {
 			CompletableFuture<@Nullable Object> result = FutureResults.follow(work);
 			Registration registration = onRevocation(result::completeExceptionally);
-			result.whenComplete((value, ex) -> {
+			result.whenComplete((_, _) -> {
 				registration.close();
 				work.cancel(true);
 			});
@@ -187,7 +186,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		@Override
 		public @Nullable Object afterCall(@Nullable Object result, Request request) {
 			if (result instanceof CompletionStage<?> work) {
-				work.whenComplete((value, ex) -> request.end());
+				work.whenComplete((_, _) -> request.end());
 			}
 			else {
 				request.end();

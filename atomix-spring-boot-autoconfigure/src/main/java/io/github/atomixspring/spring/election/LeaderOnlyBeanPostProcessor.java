@@ -155,7 +155,7 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 	@Override
 	protected List<LeaderGuard> arrange(List<LeaderGuard> guards) {
 		throw new InvalidAnnotationException(
-				guards.get(0).guarded().describe() + " names the elections "
+				guards.getFirst().guarded().describe() + " names the elections "
 						+ guards.stream().map(LeaderGuard::election).toList()
 						+ ", so it would run only on an instance that leads all of them, and there may be none",
 				"Keep one of them");

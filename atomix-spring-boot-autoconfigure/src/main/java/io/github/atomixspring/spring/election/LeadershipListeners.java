@@ -76,7 +76,7 @@ class LeadershipListeners {
 	void remove(Entry entry) {
 		entry.removed = true;
 		entry.endRetries();
-		this.entries.computeIfPresent(entry.election, (election, present) -> {
+		this.entries.computeIfPresent(entry.election, (_, present) -> {
 			List<Entry> changed = new ArrayList<>(present);
 			changed.remove(entry);
 			return (changed.isEmpty()) ? null : List.copyOf(changed);

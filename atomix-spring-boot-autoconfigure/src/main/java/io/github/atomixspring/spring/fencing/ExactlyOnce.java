@@ -97,7 +97,7 @@ public final class ExactlyOnce {
 	 * @param unfinished asks the cluster for its work
 	 */
 	public Source source(String kind, String name, Supplier<Unfinished> unfinished) {
-		return this.sources.computeIfAbsent(List.of(kind, name), (key) -> {
+		return this.sources.computeIfAbsent(List.of(kind, name), (_) -> {
 			Source source = new Source(kind, name);
 			if (!this.retention.isZero()) {
 				this.cleaner.accept(() -> source.cleanUp(unfinished));

@@ -37,7 +37,7 @@ public interface ExactlyOnceSupport {
 	ExactlyOnce prepare(Method method, Class<?> type, BiFunction<String, String, RuntimeException> invalid);
 
 	static ExactlyOnceSupport of(BeanFactory beans) {
-		return beans.getBeanProvider(ExactlyOnceSupport.class).getIfAvailable(() -> (method, type, invalid) -> {
+		return beans.getBeanProvider(ExactlyOnceSupport.class).getIfAvailable(() -> (_, _, invalid) -> {
 			throw invalid.apply("has exactlyOnce, but Spring Boot's JDBC support is not on the class path",
 					"Add spring-boot-starter-jdbc or spring-boot-starter-data-jpa, or remove exactlyOnce");
 		});

@@ -154,7 +154,7 @@ final class FenceRange {
 						names.subList(i, Math.min(names.size(), i + ROWS_PER_DELETION)), obsolete);
 			}
 			boolean full = page.stream().mapToInt(Group::rows).sum() == ROWS_PER_QUERY;
-			after = full ? page.get(page.size() - 1).lastName() : null;
+			after = full ? page.getLast().lastName() : null;
 		}
 		return new Scan(deleted, maxTokens);
 	}
@@ -175,7 +175,7 @@ final class FenceRange {
 	private long deleteUnlessLocked(Connection connection, String table, List<String> rows, String condition)
 			throws SQLException {
 		FenceDialect dialect = this.database.dialect();
-		return FenceDatabase.inTransaction(connection, (same) -> {
+		return FenceDatabase.inTransaction(connection, (_) -> {
 			List<String> free = query(connection, "SELECT NAME FROM " + table + dialect.whereNameIn(rows) + " AND "
 					+ condition + dialect.skipLocked(), rows, (row) -> row.getString(1));
 			int step = dialect.rowsPerDelete(free.size());

@@ -91,8 +91,8 @@ final class FenceRows {
 	 * keys
 	 */
 	Map<String, Stored> take(Connection connection, TransactionMarks marks, int timeout, List<Row> rows) {
-		Hold first = rows.get(0).fence();
-		String awaited = rows.get(0).key() + ((rows.size() > 1) ? " and " + (rows.size() - 1) + " more" : "");
+		Hold first = rows.getFirst().fence();
+		String awaited = rows.getFirst().key() + ((rows.size() > 1) ? " and " + (rows.size() - 1) + " more" : "");
 		// A task is not postponed for the row of an election, because all other tasks of
 		// its listener need that row too.
 		RowWaits.Patience patience = first.is(Hold.ELECTION) ? RowWaits.Patience.full(awaited, timeout)

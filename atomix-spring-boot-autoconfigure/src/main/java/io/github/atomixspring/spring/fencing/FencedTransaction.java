@@ -203,7 +203,7 @@ final class FencedTransaction implements Part {
 			if (fence.isReleased()) {
 				continue;
 			}
-			if (batch.isEmpty() || !batch.get(0).kind().equals(fence.kind())
+			if (batch.isEmpty() || !batch.getFirst().kind().equals(fence.kind())
 					|| tokens.getOrDefault(fence.name(), fence.token()) != fence.token()) {
 				batch = new ArrayList<>();
 				batches.add(batch);

@@ -71,8 +71,8 @@ public final class ForeignTokens {
 		if (all.isEmpty()) {
 			return null;
 		}
-		return "Fenced transactions are rejected, for example under the " + all.get(0).fence() + ". "
-				+ remedy(all.get(0).table(), all.stream().mapToLong(Sighting::token));
+		return "Fenced transactions are rejected, for example under the " + all.getFirst().fence() + ". "
+				+ remedy(all.getFirst().table(), all.stream().mapToLong(Sighting::token));
 	}
 
 	/**

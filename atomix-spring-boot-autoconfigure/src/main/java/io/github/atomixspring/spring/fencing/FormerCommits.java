@@ -199,7 +199,7 @@ final class FormerCommits {
 				connected.complete(null);
 				return statements.apply(connection);
 			}));
-		ended.whenComplete((result, failure) -> connected.complete(null));
+		ended.whenComplete((_, _) -> connected.complete(null));
 		return new Attempt(connected, ended);
 	}
 
@@ -234,7 +234,7 @@ final class FormerCommits {
 		// An interrupt must not end this wait, since the work would then begin early.
 		boolean connectsWithin(Duration time) {
 			return Waits.join(DelayedTasks.completeOnTimeout(Schedulers.fallback(),
-					this.connected.thenApply((done) -> true), false, time));
+					this.connected.thenApply((_) -> true), false, time));
 		}
 
 	}

@@ -80,7 +80,7 @@ final class LeaderTerms {
 		Term term = register(fence, created);
 		if (term == created) {
 			OtherThread.run(() -> term.place = this.table.commitToken(fence, () -> term.connected.complete(null)))
-				.whenComplete((result, failure) -> {
+				.whenComplete((_, failure) -> {
 					if (failure != null) {
 						logger.debug("The term of the " + fence + " cannot be stored in advance", failure);
 						term.failure = AtomixException.unwrap(failure);

@@ -32,7 +32,7 @@ final class OtherThread {
 	static CompletableFuture<Void> run(Runnable work) {
 		EventLoop loop = Schedulers.fallback().newEventLoop("atomix-fence-table");
 		CompletableFuture<Void> done = CompletableFuture.runAsync(work, loop::execute);
-		done.whenComplete((result, failure) -> loop.stop());
+		done.whenComplete((_, _) -> loop.stop());
 		return done;
 	}
 

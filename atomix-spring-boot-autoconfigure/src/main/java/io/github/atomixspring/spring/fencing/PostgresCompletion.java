@@ -174,7 +174,7 @@ record PostgresCompletion(String table, String row, Identity writer, long writte
 		static Transaction current(StatementRunner runner) throws SQLException {
 			String sql = "SELECT " + Identity.COLUMNS
 					+ ", CURRENT_SETTING('transaction_read_only'), CURRENT_SETTING('atomix.begun', TRUE)";
-			return runner.execute(sql, 0, List.of(), Transaction::of).get(0);
+			return runner.execute(sql, 0, List.of(), Transaction::of).getFirst();
 		}
 
 		private static Transaction of(ResultSet result) throws SQLException {

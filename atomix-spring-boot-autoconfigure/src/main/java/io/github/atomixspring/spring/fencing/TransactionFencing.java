@@ -200,7 +200,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public void show(List<Hold> fences) {
 			fences.forEach((fence) -> this.marks.show(this.table.rows().rowOf(fence).claim()));
-			this.table.rows().show(holder().getConnection(), this.marks, timeout(), fences.get(0));
+			this.table.rows().show(holder().getConnection(), this.marks, timeout(), fences.getFirst());
 		}
 
 		@Override

@@ -139,10 +139,10 @@ public final class AtomixHealthContributorAutoConfiguration {
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
 		if (atomix.registryStatus().isPresent()) {
 			OutageTolerance tolerance = new OutageTolerance(atomix);
-			contributors.replaceAll((name, indicator) -> tolerance.applyTo(indicator,
+			contributors.replaceAll((_, indicator) -> tolerance.applyTo(indicator,
 					(indicator instanceof PersistenceHealthIndicator) ? Status.DOWN : Status.OUT_OF_SERVICE));
 		}
-		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(problems)));
+		foreignTokens.ifAvailable((_) -> contributors.put("fencing", new FencingHealthIndicator(problems)));
 		// It stays up, or callers could take all instances out of service by filling a
 		// budget.
 		HealthIndicator warnings = () -> Health.up().withDetail("problems", problems.list(Topic.WARNINGS)).build();

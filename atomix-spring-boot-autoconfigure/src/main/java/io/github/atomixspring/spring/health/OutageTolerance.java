@@ -42,7 +42,7 @@ final class OutageTolerance {
 
 	OutageTolerance(Atomix node) {
 		this.node = node;
-		node.session().addListener((session, state) -> {
+		node.session().addListener((_, state) -> {
 			if (state == SessionState.CLOSED) {
 				this.hasJoined = false;
 			}

@@ -54,7 +54,7 @@ class RegistryReadiness implements BeanPostProcessor {
 			return;
 		}
 		HealthEndpointProperties.Group readiness = properties.getGroup()
-			.computeIfAbsent("readiness", (name) -> new HealthEndpointProperties.Group());
+			.computeIfAbsent("readiness", (_) -> new HealthEndpointProperties.Group());
 		if (readiness.getInclude() == null && readiness.getExclude() == null) {
 			readiness.setInclude(Set.of("readinessState", "atomix"));
 		}

@@ -114,7 +114,7 @@ class ClusterConcurrencyLimitBeanPostProcessor
 		LimitAnswer rejection = new LimitAnswer.Rejection(() -> this.observer.onCall("concurrency", name, false),
 				method, description + " is reached", null, null);
 		LimitBypass bypass = new LimitBypass(annotation.failOpen(), "concurrency", name, this.atomix, this.observer);
-		return new LimitGuard(method, description, (call) -> {
+		return new LimitGuard(method, description, (_) -> {
 			LimitAnswer unasked = bypass.beforeRequest();
 			if (unasked != null) {
 				return CompletableFuture.completedFuture(unasked);
@@ -146,7 +146,7 @@ class ClusterConcurrencyLimitBeanPostProcessor
 	private void ask(AsyncDistributedSemaphore semaphore, String name, Duration maxWait, LimitAnswer rejection,
 			LimitBypass bypass, CompletableFuture<LimitAnswer> answer) {
 		CompletableFuture<Optional<PermitHandle>> request = semaphore.tryAcquire(maxWait);
-		answer.whenComplete((given, ex) -> request.cancel(true));
+		answer.whenComplete((_, _) -> request.cancel(true));
 		request.thenAccept((permit) -> {
 			if (permit.isPresent()) {
 				if (!answer.complete(new LimitAnswer.Permit(() -> this.observer.onCall("concurrency", name, true),

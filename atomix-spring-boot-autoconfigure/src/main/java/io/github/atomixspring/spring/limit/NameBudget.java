@@ -169,7 +169,7 @@ public final class NameBudget {
 			}
 			return CompletableFuture.completedFuture(write)
 				.thenCompose(Supplier::get)
-				.whenComplete((result, ex) -> this.finishedWrites.incrementAndGet());
+				.whenComplete((_, _) -> this.finishedWrites.incrementAndGet());
 		});
 	}
 

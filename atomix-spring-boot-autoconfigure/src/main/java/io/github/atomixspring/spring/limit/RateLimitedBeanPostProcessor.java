@@ -86,14 +86,14 @@ class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLi
 			return;
 		}
 		Pointcut waiting = waits.stream().map(GuardAdvisor::getPointcut).reduce(Pointcuts::union).orElseThrow();
-		advised.addAdvisor(advised.indexOf(waits.get(waits.size() - 1)) + 1, guard());
-		advised.addAdvisor(advised.indexOf(waits.get(0)), new DefaultPointcutAdvisor(
+		advised.addAdvisor(advised.indexOf(waits.getLast()) + 1, guard());
+		advised.addAdvisor(advised.indexOf(waits.getFirst()), new DefaultPointcutAdvisor(
 				Pointcuts.intersection(guard().getPointcut(), waiting), (MethodInterceptor) this::reserve));
 	}
 
 	private @Nullable Object reserve(MethodInvocation invocation) throws Throwable {
 		List<RateLimitedMethod> chain = chain(invocation);
-		return (chain.isEmpty()) ? invocation.proceed() : chain.get(0).reserve((ProxyMethodInvocation) invocation);
+		return (chain.isEmpty()) ? invocation.proceed() : chain.getFirst().reserve((ProxyMethodInvocation) invocation);
 	}
 
 	@Override
@@ -177,7 +177,7 @@ class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLi
 		// Callers cannot choose a constant name, so they must not be able to crowd it
 		// out.
 		NameBudget names = (key.constant()) ? NameBudget.unlimited() : this.budget.obtain();
-		return this.limiters.computeIfAbsent(key, (absent) -> new RateLimiter(node, key.rate(), names));
+		return this.limiters.computeIfAbsent(key, (_) -> new RateLimiter(node, key.rate(), names));
 	}
 
 	private NameBudget findBudget() {

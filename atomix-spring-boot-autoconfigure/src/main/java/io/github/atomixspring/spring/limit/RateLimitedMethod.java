@@ -58,7 +58,7 @@ final class RateLimitedMethod {
 
 	RateLimitedMethod(List<Limit> limits) {
 		this.limits = limits.stream().sorted(ORDER).toList();
-		this.method = new LimitGuard(limits.get(0).guarded(),
+		this.method = new LimitGuard(limits.getFirst().guarded(),
 				String.join(" and ", this.limits.stream().map(Limit::describe).toList()), this::acquire);
 	}
 
@@ -92,7 +92,7 @@ final class RateLimitedMethod {
 		}
 		CompletableFuture<LimitAnswer> answer = ask(earlier.stream().map(PassedLimit::again).toList(),
 				RateLimitedMethod::use);
-		answer.whenComplete((given, ex) -> {
+		answer.whenComplete((given, _) -> {
 			if (!(given instanceof LimitAnswer.Permit)) {
 				earlier.forEach(PassedLimit::giveBack);
 			}
@@ -146,7 +146,7 @@ final class RateLimitedMethod {
 		boolean awaited = passed.size() + 1 == requests.size()
 				&& this.method.guarded().resultKind() != ResultKind.REACTIVE;
 		CompletableFuture<RateReservation> asked = request.reserve(awaited);
-		answer.whenComplete((given, ex) -> asked.cancel(true));
+		answer.whenComplete((_, _) -> asked.cancel(true));
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
 			if (bypass != null || (ex == null && reservation.decision().isPermitted())) {

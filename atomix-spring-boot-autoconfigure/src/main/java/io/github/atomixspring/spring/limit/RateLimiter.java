@@ -154,7 +154,7 @@ public final class RateLimiter {
 	private static <T> CompletableFuture<T> view(CompletableFuture<RateReservation> reservation,
 			Function<RateReservation, T> part) {
 		CompletableFuture<T> answer = reservation.thenApply(part);
-		answer.whenComplete((result, ex) -> reservation.cancel(true));
+		answer.whenComplete((_, _) -> reservation.cancel(true));
 		return answer;
 	}
 
@@ -232,7 +232,7 @@ public final class RateLimiter {
 		}
 		if (!maxWait.isZero()) {
 			Registration timer = DelayedTasks.schedule(this.scheduler, maxWait, () -> endWait(cache, waiter));
-			waiter.answer.whenComplete((decision, ex) -> timer.close());
+			waiter.answer.whenComplete((_, _) -> timer.close());
 		}
 		return waiter.answer;
 	}
@@ -361,7 +361,7 @@ public final class RateLimiter {
 		ReturnedPermits returned = cache.returned;
 		CompletableFuture<Void> ready = (returned != null) ? returned.sendSurplus()
 				: CompletableFuture.completedFuture(null);
-		ready.thenCompose((nothing) -> take(name, cache)).whenComplete((block, ex) -> {
+		ready.thenCompose((_) -> take(name, cache)).whenComplete((block, ex) -> {
 			if (ex != null) {
 				this.window.callbacks().execute(() -> fail(cache, AtomixException.unwrap(ex)));
 			}

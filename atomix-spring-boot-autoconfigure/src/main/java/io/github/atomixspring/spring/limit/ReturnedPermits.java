@@ -128,7 +128,7 @@ final class ReturnedPermits {
 		this.surplus.clear();
 		if (!batch.isEmpty()) {
 			this.sent = CompletableFuture.allOf(this.sent, start)
-				.thenCompose((earlier) -> send(batch, ATTEMPTS))
+				.thenCompose((_) -> send(batch, ATTEMPTS))
 				.exceptionally((ex) -> {
 					// The write may have been applied. The session reports the outage.
 					logger.debug(batch.size() + " unused permits may count until their period ends", ex);

@@ -71,7 +71,7 @@ final class WindowTimers {
 			Duration life = this.period.plus(this.reuse).plusMillis(1);
 			byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(this.scheduler.wallMillis() + life.toMillis()).array();
 			timer = new Timer(id, this.scheduler.nanoTime(),
-					this.map.get().put(key(id), end, life).thenApply((old) -> id));
+					this.map.get().put(key(id), end, life).thenApply((_) -> id));
 			this.latest = timer;
 		}
 		return timer.written();

@@ -71,7 +71,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 	// Other methods wait on the thread of their caller.
 	private static CompletableFuture<Decision> afterFormerHolders(Decision decision) {
 		List<Hold> holds = (decision instanceof LockPermit permit) ? permit.holds() : List.of();
-		return FormerHolders.awaitAsync(holds, DaemonThreads.PER_TASK).thenApply((ended) -> decision);
+		return FormerHolders.awaitAsync(holds, DaemonThreads.PER_TASK).thenApply((_) -> decision);
 	}
 
 	@Override
@@ -155,7 +155,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 			while (wait.answer.isDone() && needsMoreAfter(wait));
 			Wait open = wait;
 			if (!this.decision.isDone()) {
-				open.answer.whenComplete((handle, ex) -> {
+				open.answer.whenComplete((_, _) -> {
 					if (needsMoreAfter(open)) {
 						acquireRest();
 					}
@@ -179,7 +179,7 @@ record LockGuard(LockedMethod method, List<String> names, @Nullable Transaction 
 			Transaction transaction = this.guard.transaction;
 			try {
 				if (transaction != null) {
-					return List.of(transaction.find(method, names.get(0)).take(method));
+					return List.of(transaction.find(method, names.getFirst()).take(method));
 				}
 				this.chain = method.chain(method.locks(names));
 				return method.acquireChain(this.chain);

@@ -114,7 +114,7 @@ public final class LockQueue {
 		private Waiter(String lock, List<TransactionPool> pools) {
 			this.lock = lock;
 			this.pools = pools;
-			this.queue = LockQueue.this.queues.compute(lock, (name, present) -> {
+			this.queue = LockQueue.this.queues.compute(lock, (_, present) -> {
 				Queue<Waiter> waiters = (present != null) ? present : new ConcurrentLinkedQueue<>();
 				waiters.add(this);
 				return waiters;
@@ -173,7 +173,7 @@ public final class LockQueue {
 
 		@Override
 		public void close() {
-			LockQueue.this.queues.computeIfPresent(this.lock, (name, waiters) -> {
+			LockQueue.this.queues.computeIfPresent(this.lock, (_, waiters) -> {
 				waiters.remove(this);
 				return (waiters.isEmpty()) ? null : waiters;
 			});

@@ -81,7 +81,7 @@ final class LockedCall {
 		List<RuntimeException> losses = new ArrayList<>(0);
 		release(losses::add);
 		if (!losses.isEmpty()) {
-			throw losses.get(0);
+			throw losses.getFirst();
 		}
 		return result;
 	}
@@ -116,7 +116,7 @@ final class LockedCall {
 	}
 
 	private Waiter lastWaiter() {
-		return this.waiters.get(this.waiters.size() - 1);
+		return this.waiters.getLast();
 	}
 
 	/**
@@ -124,7 +124,7 @@ final class LockedCall {
 	 * @return the name of the lock that was not free, if none was acquired
 	 */
 	private String acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
-		DistributedLock first = wanted.get(0);
+		DistributedLock first = wanted.getFirst();
 		try {
 			return (LockChain.canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, this::keep)
 					: awaitLocks(wanted, maxWait);
@@ -138,14 +138,14 @@ final class LockedCall {
 	}
 
 	private String awaitLocks(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
-		Waiter first = join(wanted.get(0));
+		Waiter first = join(wanted.getFirst());
 		this.method.entities().beforeWait();
 		Duration wait = first.awaitTurn(maxWait);
 		if (wait == null) {
-			return wanted.get(0).name();
+			return wanted.getFirst().name();
 		}
 		return this.method.tryLock(wanted, wait, (lock) -> {
-			((lock != wanted.get(0)) ? join(lock) : first).hold();
+			((lock != wanted.getFirst()) ? join(lock) : first).hold();
 			keep(lock);
 		});
 	}

@@ -172,7 +172,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
-		return acquireChain(chain(List.of(lock))).get(0);
+		return acquireChain(chain(List.of(lock))).getFirst();
 	}
 
 	/**

@@ -123,7 +123,7 @@ final class LockedTransaction implements Part {
 		if (this.locks.containsKey(key)) {
 			throw method.notShared(name);
 		}
-		return this.turns.computeIfAbsent(key, (same) -> new TransactionScopedLock(method, name));
+		return this.turns.computeIfAbsent(key, (_) -> new TransactionScopedLock(method, name));
 	}
 
 	@Override

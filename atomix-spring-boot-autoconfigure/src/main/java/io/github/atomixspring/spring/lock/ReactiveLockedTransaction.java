@@ -66,7 +66,7 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	 */
 	private static Mono<ReactiveLockedTransaction> find(Supplier<Atomix> atomix) {
 		return TransactionSynchronizationManager.forCurrentTransaction()
-			.onErrorResume(NoTransactionException.class, (ex) -> Mono.empty())
+			.onErrorResume(NoTransactionException.class, (_) -> Mono.empty())
 			.filter((manager) -> manager.isActualTransactionActive() && manager.isSynchronizationActive())
 			.map((manager) -> find(manager, atomix));
 	}
@@ -84,7 +84,7 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	}
 
 	private TransactionScopedLock lock(LockedMethod method, String name) {
-		return this.turns.computeIfAbsent(name, (same) -> new TransactionScopedLock(method, name));
+		return this.turns.computeIfAbsent(name, (_) -> new TransactionScopedLock(method, name));
 	}
 
 	@Override

@@ -82,7 +82,7 @@ final class TransactionScopedLock {
 		return CompletableFuture.completedFuture(locks.stream().filter((lock) -> lock.handle == null).toList())
 			.thenCompose((missing) -> (missing.isEmpty()) ? CompletableFuture.completedFuture(Optional.<String>empty())
 					: acquire(caller, missing))
-			.whenComplete((taken, ex) -> turn.complete(null));
+			.whenComplete((_, _) -> turn.complete(null));
 	}
 
 	private static CompletableFuture<Optional<String>> acquire(LockedMethod caller, List<TransactionScopedLock> locks) {
@@ -92,8 +92,7 @@ final class TransactionScopedLock {
 		Arrays.setAll(kept, (i) -> answers.get(i).thenAccept((granted) -> locks.get(i).handle = granted.orElse(null)));
 		// Only the first answer decides. A later lock that has failed is asked for again.
 		return CompletableFuture.allOf(kept)
-			.handle((ended, ex) -> (answers.getFirst().join().isEmpty()) ? Optional.of(chain.taken())
-					: Optional.empty());
+			.handle((_, _) -> (answers.getFirst().join().isEmpty()) ? Optional.of(chain.taken()) : Optional.empty());
 	}
 
 	/**
@@ -106,7 +105,7 @@ final class TransactionScopedLock {
 		CompletableFuture<Void> turn = new CompletableFuture<>();
 		CompletableFuture<Void> previous = this.last.getAndSet(turn);
 		CompletableFuture<Optional<LockHandle>> taken = new CompletableFuture<>();
-		CompletableFuture<Boolean> free = previous.thenApply((ended) -> true);
+		CompletableFuture<Boolean> free = previous.thenApply((_) -> true);
 		DelayedTasks.completeOnTimeout(this.scheduler, free, false, caller.maxWait());
 		free.thenAccept((isFree) -> {
 			if (isFree) {
@@ -137,7 +136,7 @@ final class TransactionScopedLock {
 				give(turn, taken);
 			}
 		});
-		taken.whenComplete((given, ex) -> acquisition.cancel(true));
+		taken.whenComplete((_, _) -> acquisition.cancel(true));
 	}
 
 	private void give(CompletableFuture<Void> turn, CompletableFuture<Optional<LockHandle>> taken) {
@@ -174,7 +173,7 @@ final class TransactionScopedLock {
 	}
 
 	private CompletableFuture<Void> end() {
-		return this.last.getAndSet(CompletableFuture.completedFuture(null)).thenCompose((ended) -> {
+		return this.last.getAndSet(CompletableFuture.completedFuture(null)).thenCompose((_) -> {
 			LockHandle handle = this.handle;
 			return (handle != null) ? KeptLocks.unlessUnconfirmed(this.name, handle.unlock())
 					: CompletableFuture.<Void>completedFuture(null);

@@ -102,7 +102,7 @@ final class ActiveListener implements ListenerRun {
 	}
 
 	private CompletableFuture<Boolean> within(Duration timeout, CompletableFuture<Void> idle) {
-		return DelayedTasks.completeOnTimeout(this.scheduler, idle.thenApply((ended) -> true), false, timeout);
+		return DelayedTasks.completeOnTimeout(this.scheduler, idle.thenApply((_) -> true), false, timeout);
 	}
 
 }

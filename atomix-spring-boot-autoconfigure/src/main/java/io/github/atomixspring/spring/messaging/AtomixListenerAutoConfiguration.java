@@ -83,7 +83,7 @@ public final class AtomixListenerAutoConfiguration {
 	 */
 	@Bean
 	static LazyInitializationExcludeFilter atomixListenerLazyInitializationExcludeFilter() {
-		return (beanName, definition, type) -> MessageListenerBeanPostProcessor.hasListeners(type);
+		return (_, _, type) -> MessageListenerBeanPostProcessor.hasListeners(type);
 	}
 
 	@Bean

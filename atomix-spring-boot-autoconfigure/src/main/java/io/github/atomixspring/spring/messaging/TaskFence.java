@@ -99,7 +99,7 @@ final class TaskFence extends Hold {
 	// The method has acknowledged the task while this node was out of contact. If the
 	// cluster accepts that, a rollback loses the work, so in doubt only the row decides.
 	private boolean mayBeAccepted() {
-		CompletableFuture<Boolean> answer = this.task.settlement().join().accepted().exceptionally((unknown) -> true);
+		CompletableFuture<Boolean> answer = this.task.settlement().join().accepted().exceptionally((_) -> true);
 		return DelayedTasks.completeOnTimeout(Schedulers.fallback(), answer, true, ANSWER_TIMEOUT).join();
 	}
 

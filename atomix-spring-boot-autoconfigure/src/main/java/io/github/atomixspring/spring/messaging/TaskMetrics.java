@@ -100,7 +100,7 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 	}
 
 	private Set<LongSupplier> ages(String queue) {
-		return this.ages.computeIfAbsent(queue, (absent) -> ConcurrentHashMap.newKeySet());
+		return this.ages.computeIfAbsent(queue, (_) -> ConcurrentHashMap.newKeySet());
 	}
 
 	@Override
@@ -110,7 +110,7 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 	}
 
 	private Map<MeterRegistry, Timers> timers(String queue) {
-		return this.timers.computeIfAbsent(queue, (absent) -> new ConcurrentHashMap<>());
+		return this.timers.computeIfAbsent(queue, (_) -> new ConcurrentHashMap<>());
 	}
 
 	private void register(MeterRegistry registry, String queue, String state, ToLongFunction<TaskQueueSummary> count) {

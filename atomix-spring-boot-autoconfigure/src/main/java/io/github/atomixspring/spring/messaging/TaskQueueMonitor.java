@@ -204,7 +204,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
 		return Housekeeping.call(() -> admin.status(queue)
 			.thenCombine(admin.retries(queue), Answer::new)
-			.thenCombine(checkRoom(queue), (answer, checked) -> answer));
+			.thenCombine(checkRoom(queue), (answer, _) -> answer));
 	}
 
 	private CompletableFuture<Void> checkRoom(String queue) {
@@ -232,7 +232,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	private void searchAfter(Duration delay, Object started) {
 		this.scheduler.schedule(delay.toNanos(), () -> {
 			if (this.run == started) {
-				search().whenComplete((done, failure) -> {
+				search().whenComplete((_, failure) -> {
 					if (failure != null) {
 						logger.debug("The task queues could not be listed", failure);
 					}

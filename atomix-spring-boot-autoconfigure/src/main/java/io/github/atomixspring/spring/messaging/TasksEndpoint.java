@@ -231,8 +231,8 @@ public class TasksEndpoint {
 			return new ChangeDescriptor(await(() -> switch (operation) {
 				case RETRY_DEAD -> this.admin.retryDead(queue);
 				case FORGET -> this.admin.forget(queue);
-				case PAUSE -> this.admin.pause(queue).thenApply((done) -> 0L);
-				case RESUME -> this.admin.resume(queue).thenApply((done) -> 0L);
+				case PAUSE -> this.admin.pause(queue).thenApply((_) -> 0L);
+				case RESUME -> this.admin.resume(queue).thenApply((_) -> 0L);
 				default -> this.admin.deleteDead(queue);
 			}));
 		}

@@ -65,7 +65,7 @@ class OperationMeters implements OperationObserver {
 
 	OperationMeters(MeterRegistry registry) {
 		this.registry = registry;
-		Arrays.setAll(this.waiting, (index) -> new LongAdder());
+		Arrays.setAll(this.waiting, (_) -> new LongAdder());
 		Gauge.builder("atomix.operations.active", this.active, LongAdder::sum)
 			.description("Reads and writes in progress")
 			.strongReference(true)

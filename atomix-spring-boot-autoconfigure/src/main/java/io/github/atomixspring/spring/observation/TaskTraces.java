@@ -61,7 +61,7 @@ final class TaskTraces implements SmartInitializingSingleton, DisposableBean {
 		}
 		Map<String, String> headers = new HashMap<>();
 		SenderContext<Map<String, String>> sender = new SenderContext<>(
-				(carrier, name, value) -> headers.compute(name, (key, old) -> this.baggage.filter(name, value)));
+				(_, name, value) -> headers.compute(name, (_, _) -> this.baggage.filter(name, value)));
 		sender.setCarrier(headers);
 		// It only marks the moment, since the task may be sent much later, from the
 		// outbox.

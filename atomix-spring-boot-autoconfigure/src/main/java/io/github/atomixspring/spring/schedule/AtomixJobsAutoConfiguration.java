@@ -109,7 +109,7 @@ public final class AtomixJobsAutoConfiguration {
 
 	@Bean
 	static LazyInitializationExcludeFilter atomixJobsLazyInitializationExcludeFilter() {
-		return (beanName, definition, type) -> ClusterScheduledBeanPostProcessor.hasJobs(type);
+		return (_, _, type) -> ClusterScheduledBeanPostProcessor.hasJobs(type);
 	}
 
 	/**

@@ -207,7 +207,7 @@ final class ClusterClock extends AbstractLoop {
 			Heard known = before.get(node);
 			if (reading.isQuiet() && (known == null || !known.reading().equals(reading))) {
 				// An event that has come meanwhile is at least as new.
-				this.others.compute(node, (same, heard) -> (heard != known || this.departed.contains(node)) ? heard
+				this.others.compute(node, (_, heard) -> (heard != known || this.departed.contains(node)) ? heard
 						: new Heard(reading, null));
 			}
 		});
@@ -373,7 +373,7 @@ final class ClusterClock extends AbstractLoop {
 	CompletableFuture<Void> leave() {
 		stop();
 		Registration timeout = DelayedTasks.schedule(this.scheduler, REMOVAL_TIMEOUT, () -> this.ended.complete(null));
-		return this.ended.whenComplete((nothing, failure) -> timeout.close());
+		return this.ended.whenComplete((_, _) -> timeout.close());
 	}
 
 	Scheduler scheduler() {

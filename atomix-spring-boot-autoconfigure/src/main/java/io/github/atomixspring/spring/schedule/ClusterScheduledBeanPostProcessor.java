@@ -182,7 +182,7 @@ class ClusterScheduledBeanPostProcessor
 		}
 		synchronized (this.waiting) {
 			if (!this.initialized) {
-				this.beansAtStart.computeIfAbsent(method.name(), (name) -> new HashSet<>()).add(beanName);
+				this.beansAtStart.computeIfAbsent(method.name(), (_) -> new HashSet<>()).add(beanName);
 				this.waiting.add(() -> register(key, method));
 				return;
 			}

@@ -61,7 +61,7 @@ final class JobIndex {
 		remove(name);
 		JobState state = runner.seen();
 		String handler = (state != null) ? state.handler() : null;
-		JobStatus status = (handler != null) ? runner.status(now, (job, seen) -> false) : null;
+		JobStatus status = (handler != null) ? runner.status(now, (_, _) -> false) : null;
 		if (state == null || handler == null || status == null || status.problem() != null || status.failing()
 				|| runner.declaration().job() != null) {
 			if (state != null || runner.declaration().job() != null) {
@@ -75,7 +75,7 @@ final class JobIndex {
 		this.quiet.put(name, entry);
 		this.byOverdue.add(entry);
 		if (!state.isFinished()) {
-			this.byHandler.computeIfAbsent(handler, (absent) -> new TreeMap<>()).put(name, entry);
+			this.byHandler.computeIfAbsent(handler, (_) -> new TreeMap<>()).put(name, entry);
 		}
 		if (status.paused()) {
 			this.paused.add(name);
@@ -88,7 +88,7 @@ final class JobIndex {
 		if (entry != null) {
 			this.byOverdue.remove(entry);
 			this.paused.remove(name);
-			this.byHandler.computeIfPresent(entry.handler(), (handler, schedules) -> {
+			this.byHandler.computeIfPresent(entry.handler(), (_, schedules) -> {
 				schedules.remove(name);
 				return (schedules.isEmpty()) ? null : schedules;
 			});

@@ -107,13 +107,13 @@ public class JobMetrics implements MeterBinder {
 		}
 
 		private void register(String name, Function<JobScheduler, Stream<JobState>> states) {
-			this.registered.computeIfAbsent(name, (same) -> List.of(
+			this.registered.computeIfAbsent(name, (_) -> List.of(
 					// An alert on an increase needs the zero before it.
 					runs(name, JobOutcome.SUCCEEDED), runs(name, JobOutcome.FAILED), runs(name, JobOutcome.TIMED_OUT),
 					runs(name, JobOutcome.ABANDONED), missed(name),
 					Gauge
 						.builder("atomix.jobs.failing",
-								() -> measure(states, (state, now) -> state.isFailing() ? 1 : 0, Double::sum))
+								() -> measure(states, (state, _) -> state.isFailing() ? 1 : 0, Double::sum))
 						.description("Whether no run has succeeded on any node since one failed or was abandoned")
 						.tag("name", name)
 						.register(this.registry),

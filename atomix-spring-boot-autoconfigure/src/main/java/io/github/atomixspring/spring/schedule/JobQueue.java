@@ -131,7 +131,7 @@ final class JobQueue {
 		Entry before = this.entries.remove(job);
 		if (before != null) {
 			this.waiting.remove(before);
-			this.ready.computeIfPresent(before.group(), (group, due) -> {
+			this.ready.computeIfPresent(before.group(), (_, due) -> {
 				due.remove(before);
 				return (due.isEmpty()) ? null : due;
 			});
@@ -178,7 +178,7 @@ final class JobQueue {
 			add(this.waiting, job, entry.group(), now.plus(job.fallbackDelay(rank)), rank);
 		}
 		else {
-			add(this.ready.computeIfAbsent(entry.group(), (group) -> new TreeSet<>(ORDER)), job, entry.group(),
+			add(this.ready.computeIfAbsent(entry.group(), (_) -> new TreeSet<>(ORDER)), job, entry.group(),
 					entry.time().plus(OWN_TICKS_FIRST.multipliedBy(entry.rank())), entry.rank());
 		}
 	}

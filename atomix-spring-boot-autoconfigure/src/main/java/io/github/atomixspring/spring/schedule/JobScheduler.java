@@ -190,7 +190,7 @@ final class JobScheduler extends AbstractLoop {
 	}
 
 	private void reindex(String job) {
-		this.runners.computeIfPresent(job, (name, runner) -> {
+		this.runners.computeIfPresent(job, (_, runner) -> {
 			this.index.update(runner, this.clock.now());
 			return runner;
 		});
@@ -332,7 +332,7 @@ final class JobScheduler extends AbstractLoop {
 			.stream()
 			.map((runner) -> runner.drain(timeout))
 			.toArray(CompletableFuture[]::new);
-		return CompletableFuture.allOf(runs).thenCompose((drained) -> {
+		return CompletableFuture.allOf(runs).thenCompose((_) -> {
 			if (alive != null) {
 				alive.close();
 			}

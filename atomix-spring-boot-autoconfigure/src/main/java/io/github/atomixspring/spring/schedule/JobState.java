@@ -586,7 +586,7 @@ final class JobState {
 	 * Returns the attempt that waits for its backoff, or null.
 	 */
 	@Nullable PendingRun retry() {
-		return (!this.owed.isEmpty() && this.owed.get(0).retryAt() != null) ? this.owed.get(0) : null;
+		return (!this.owed.isEmpty() && this.owed.getFirst().retryAt() != null) ? this.owed.getFirst() : null;
 	}
 
 	private @Nullable Instant nextStart() {

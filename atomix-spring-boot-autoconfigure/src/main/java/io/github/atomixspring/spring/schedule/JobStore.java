@@ -165,7 +165,7 @@ final class JobStore {
 	 * @return the new state
 	 */
 	JobState operate(String job, Consumer<JobState> change) {
-		return require(job, states().compute(job, (key, stored) -> {
+		return require(job, states().compute(job, (_, stored) -> {
 			JobState state = require(job, stored);
 			change.accept(state);
 			return state;
@@ -275,7 +275,7 @@ final class JobStore {
 			// may have had ticks since then.
 			Instant since = (state != null) ? now : now.minus(age);
 			apply(job, (state != null) ? state : JobState.create(stored.settings(), since),
-					(current, step, same) -> current.store(stored, step), since, transaction,
+					(current, step, _) -> current.store(stored, step), since, transaction,
 					new History(job, transaction.map(executions()), written, true));
 		}
 		return () -> written.values().forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));

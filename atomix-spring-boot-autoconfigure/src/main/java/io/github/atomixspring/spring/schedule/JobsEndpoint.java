@@ -113,7 +113,7 @@ public class JobsEndpoint {
 
 	Map<Long, String> rootCauses(String name) {
 		Map<Long, String> causes = new TreeMap<>(this.jobs.stackTraces(name));
-		causes.replaceAll((token, trace) -> StackTraceText.rootCause(trace));
+		causes.replaceAll((_, trace) -> StackTraceText.rootCause(trace));
 		causes.values().removeIf(String::isEmpty);
 		return causes;
 	}

@@ -134,15 +134,15 @@ final class ScheduleCalls {
 
 	private synchronized CompletableFuture<?> sendFromMemory(OutboxCall call) {
 		CompletableFuture<?> outcome = earlierCalls(call)
-			.thenCompose((ended) -> this.store.transactAsync((cluster) -> apply(call, cluster)))
+			.thenCompose((_) -> this.store.transactAsync((cluster) -> apply(call, cluster)))
 			.thenAccept(Runnable::run);
 		// The caller reports the failure.
-		this.last = outcome.exceptionally((failure) -> null);
+		this.last = outcome.exceptionally((_) -> null);
 		return outcome;
 	}
 
 	private synchronized CompletableFuture<?> earlierCalls(OutboxCall call) {
-		return this.last.thenCompose((ended) -> transaction().afterEarlierRows(call, call.waitPolicy()));
+		return this.last.thenCompose((_) -> transaction().afterEarlierRows(call, call.waitPolicy()));
 	}
 
 	/**

@@ -53,7 +53,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 			line.put("argumentText", this.stored.argument());
 		}
 		if (schedule.kind() == Schedule.Kind.CRON) {
-			line.put("cron", schedule.crons().get(0).expression()).put("zone", schedule.crons().get(0).zone());
+			line.put("cron", schedule.crons().getFirst().expression()).put("zone", schedule.crons().getFirst().zone());
 		}
 		else {
 			line.put((schedule.kind() == Schedule.Kind.FIXED_RATE) ? "fixedRate" : "fixedDelay", schedule.interval())

@@ -154,7 +154,7 @@ final class WorkImport {
 			boolean more = true;
 			while (more) {
 				more = read(lines, this.scheduleBatch::add,
-						(line) -> this.taskBatch.computeIfAbsent(line.queue(), (queue) -> new ArrayList<>())
+						(line) -> this.taskBatch.computeIfAbsent(line.queue(), (_) -> new ArrayList<>())
 							.add(line.task()));
 				if (!more || this.scheduleBatch.size() == BATCH_SCHEDULES
 						|| lines.position() - batchStart > BATCH_BYTES) {

@@ -181,7 +181,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		catch (AtomixException ex) {
 			released = CompletableFuture.failedFuture(ex);
 		}
-		released.whenComplete((done, ex) -> {
+		released.whenComplete((_, ex) -> {
 			if (ex != null) {
 				unreleased(name, AtomixException.unwrap(ex), release);
 			}

@@ -60,7 +60,7 @@ final class AnnouncedEvents implements ApplicationEventPublisher {
 	}
 
 	private CompletableFuture<Void> published(Key key) {
-		return this.published.computeIfAbsent(key, (added) -> new CompletableFuture<>());
+		return this.published.computeIfAbsent(key, (_) -> new CompletableFuture<>());
 	}
 
 	/**

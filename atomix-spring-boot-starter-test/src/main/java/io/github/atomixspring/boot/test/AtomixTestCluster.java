@@ -322,7 +322,7 @@ public final class AtomixTestCluster
 		start();
 		// Closed by the outermost context that uses it, when all extensions are done: an
 		// application context that is closed with the class still has its cluster then.
-		context.getStore(NAMESPACE).computeIfAbsent(this, (key) -> this);
+		context.getStore(NAMESPACE).computeIfAbsent(this, (_) -> this);
 	}
 
 	@Override
@@ -356,7 +356,7 @@ public final class AtomixTestCluster
 	 */
 	public static final class Builder {
 
-		private static final AtomixReplicaCustomizer UNCHANGED = (builder) -> {
+		private static final AtomixReplicaCustomizer UNCHANGED = (_) -> {
 		};
 
 		private int members = 3;
@@ -367,7 +367,7 @@ public final class AtomixTestCluster
 
 		private AtomixReplicaCustomizer replica = UNCHANGED;
 
-		private AtomixClientCustomizer client = (builder) -> {
+		private AtomixClientCustomizer client = (_) -> {
 		};
 
 		private Builder() {

@@ -67,7 +67,7 @@ final class RegistrationAwaiter implements ApplicationListener<ApplicationStarte
 		Stream<String> jobs = this.context.getBeanProvider(ClusterJobs.class)
 			.stream()
 			.filter((bean) -> bean.isRunning() && !bean.isRegistered())
-			.map((bean) -> "the jobs");
+			.map((_) -> "the jobs");
 		Stream<String> listeners = this.context.getBeanProvider(MessageListeners.class)
 			.stream()
 			.flatMap((bean) -> bean.containers().stream())

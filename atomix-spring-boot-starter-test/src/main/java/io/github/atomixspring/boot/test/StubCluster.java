@@ -86,7 +86,7 @@ final class StubCluster {
 			throw unavailable("Atomix." + method.getName());
 		}
 		String name = (arguments.length > 0) ? String.valueOf(arguments[0]) : "";
-		return proxy(type, (operation, operands) -> switch (operation.getName()) {
+		return proxy(type, (operation, _) -> switch (operation.getName()) {
 			case "name" -> name;
 			case "close" -> null;
 			case "async" -> asyncFace(operation.getReturnType(), name);
@@ -96,7 +96,7 @@ final class StubCluster {
 	}
 
 	private static Object asyncFace(Class<?> type, String name) {
-		return proxy(type, (operation, operands) -> {
+		return proxy(type, (operation, _) -> {
 			if (operation.getName().equals("toString")) {
 				return type.getSimpleName() + " '" + name + "' without a cluster";
 			}

@@ -87,7 +87,7 @@ final class TestElection implements DistributedLeaderElection {
 			long rest = TIMEOUT;
 			while (true) {
 				rest = awaitCandidate(rest);
-				String last = this.candidates.get(this.candidates.size() - 1);
+				String last = this.candidates.getLast();
 				changeTo(last);
 				Optional<T> taken = leadership.get();
 				if (taken.isPresent()) {

@@ -67,7 +67,7 @@ public final class TestLeadership implements AutoCloseable {
 	 * Creates an instance for a test without an application context.
 	 */
 	public TestLeadership() {
-		this((event) -> {
+		this((_) -> {
 		});
 		this.elections.start();
 	}

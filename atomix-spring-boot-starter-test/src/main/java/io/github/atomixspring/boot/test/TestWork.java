@@ -107,7 +107,7 @@ public final class TestWork {
 				() -> jobs.history(name)
 					.stream()
 					.filter((run) -> run.number() == number && !earlier.contains(run.fencingToken()))
-					.reduce((newer, older) -> older),
+					.reduce((_, older) -> older),
 				(run) -> run.map(JobExecution::ended).isPresent());
 		awaitIdle();
 		return attempt.orElseThrow();
@@ -163,7 +163,7 @@ public final class TestWork {
 	 * @return how many tasks were made due
 	 */
 	public int runDelayed(String queue) {
-		return runDelayed(queue, (task) -> true);
+		return runDelayed(queue, (_) -> true);
 	}
 
 	/**

@@ -43,7 +43,7 @@ class WithAtomixClusterExtension
 	@Override
 	public void beforeAll(ExtensionContext context) {
 		context.getStore(NAMESPACE)
-			.computeIfAbsent(AtomixTestCluster.class, (key) -> create(context), AtomixTestCluster.class);
+			.computeIfAbsent(AtomixTestCluster.class, (_) -> create(context), AtomixTestCluster.class);
 	}
 
 	private static AtomixTestCluster create(ExtensionContext context) {

@@ -79,7 +79,7 @@ final class MessageLoss {
 				return lostCall(sender);
 			}
 			CompletableFuture<byte[]> answer = handler.call(method, request);
-			return answer.handle((bytes, failure) -> (isBlocked(sender)) ? lostCall(sender) : answer)
+			return answer.handle((_, _) -> (isBlocked(sender)) ? lostCall(sender) : answer)
 				.thenCompose(Function.identity());
 		};
 	}

@@ -85,7 +85,7 @@ final class WaitingFrames {
 	void replaceEvents() {
 		for (Iterator<Waiting> backward = this.frames.descendingIterator(); backward.hasNext();) {
 			if (backward.next().frame() instanceof ServerFrame.Applied last && !last.events().isEmpty()) {
-				long number = last.events().get(last.events().size() - 1).number();
+				long number = last.events().getLast().number();
 				add(new ServerFrame.Applied(last.index(), List.of(new NumberedEvent(number, new Event.Resync())),
 						List.of()));
 				return;
@@ -103,7 +103,7 @@ final class WaitingFrames {
 		for (ServerFrame frame : clear()) {
 			if (frame instanceof ServerFrame.Applied applied && !applied.events().isEmpty()) {
 				List<NumberedEvent> events = (dropping) ? List.of()
-						: List.of(new NumberedEvent(applied.events().get(0).number(), new Event.Resync()));
+						: List.of(new NumberedEvent(applied.events().getFirst().number(), new Event.Resync()));
 				dropping = true;
 				if (!events.isEmpty() || !applied.results().isEmpty()) {
 					ServerFrame.Barriers barriers = applied.barriers();

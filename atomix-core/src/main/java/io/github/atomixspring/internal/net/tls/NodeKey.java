@@ -69,7 +69,7 @@ public final class NodeKey extends X509ExtendedKeyManager {
 	 * @throws ClusterConfigurationException if the JVM has no elliptic curves
 	 */
 	public NodeKey(KeyRole role, KeyDirectory directory) {
-		this(role, new FingerprintTrust(directory), directory, (key) -> role.subject());
+		this(role, new FingerprintTrust(directory), directory, (_) -> role.subject());
 	}
 
 	private NodeKey(KeyRole role, NodeKeyTrust trust, @Nullable KeyDirectory directory,

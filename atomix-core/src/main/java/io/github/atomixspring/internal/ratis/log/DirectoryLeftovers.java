@@ -110,7 +110,7 @@ final class DirectoryLeftovers implements Leftovers {
 		public AdoptedLog adopt(String voter, String group, long minIndex) throws IOException {
 			List<String> peers = note().peers();
 			Path opened = this.path.resolve(StorageDirectory.RAFT_DIRECTORY).resolve(group);
-			Path log = (voter.equals(peers.get(0)) && Files.exists(opened)) ? opened : this.path.resolve(ADOPTED);
+			Path log = (voter.equals(peers.getFirst()) && Files.exists(opened)) ? opened : this.path.resolve(ADOPTED);
 			if (!Files.exists(log)) {
 				throw new IOException("it has no log of the present epoch");
 			}

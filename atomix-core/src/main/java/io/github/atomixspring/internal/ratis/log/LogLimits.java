@@ -128,7 +128,7 @@ public record LogLimits(int partitions, long segmentBytes, boolean automatic, bo
 			boolean keep = (this.preservedEntries != NOT_SET) ? segment.last() > end - this.preservedEntries
 					: kept <= ((wanted && segment.last() > end - CATCH_UP_ENTRIES) ? most : least);
 			if (!keep && (this.ahead || !wanted)) {
-				return (segment.last() - closed.get(0).first() + 1 >= this.gap) ? segment.last() : -1;
+				return (segment.last() - closed.getFirst().first() + 1 >= this.gap) ? segment.last() : -1;
 			}
 		}
 		return -1;

@@ -132,7 +132,7 @@ public final class LogReplay {
 	private void loadLaterSnapshot(Path snapshots) throws IOException {
 		List<Path> later = laterSnapshots(snapshots);
 		if (!later.isEmpty()) {
-			load(later.get(0));
+			load(later.getFirst());
 		}
 	}
 

@@ -89,7 +89,7 @@ public record RetainedLog(ReplicatedState state, TermIndex applied, List<LogEntr
 	 * @return the last entry, with the index -1 if there is none
 	 */
 	TermIndex end() {
-		return (this.tail.isEmpty()) ? this.applied : TermIndex.valueOf(this.tail.get(this.tail.size() - 1));
+		return (this.tail.isEmpty()) ? this.applied : TermIndex.valueOf(this.tail.getLast());
 	}
 
 	RetainedLog withOnlyVoter(PeerInfo peer) {

@@ -180,7 +180,7 @@ public final class RaftThreads extends ThreadGroup {
 					logger.warn("Threads of the closed Raft server {} are still running: {}", getName(), left);
 					return;
 				}
-				left.get(0).join(Math.min(rest, JOIN_TIMEOUT_MILLIS / 10));
+				left.getFirst().join(Math.min(rest, JOIN_TIMEOUT_MILLIS / 10));
 			}
 		}
 		catch (InterruptedException ex) {

@@ -97,8 +97,8 @@ final class FollowerGuard {
 		long term = request.getLeaderTerm();
 		return exclusively(term, () -> {
 			CompletableFuture<AppendEntriesReplyProto> written = write(division, capped).thenCombine(this.pendingWrites,
-					(reply, earlier) -> reply);
-			this.pendingWrites = written.handle((reply, failure) -> null);
+					(reply, _) -> reply);
+			this.pendingWrites = written.handle((_, _) -> null);
 			return written;
 		}).thenApply((reply) -> verify(division, term, reply));
 	}

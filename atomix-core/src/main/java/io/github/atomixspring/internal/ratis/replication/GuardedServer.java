@@ -105,7 +105,7 @@ public final class GuardedServer {
 	}
 
 	private FollowerGuard guardOf(RaftServer.Division division) {
-		return this.guards.computeIfAbsent(division, (key) -> new FollowerGuard());
+		return this.guards.computeIfAbsent(division, (_) -> new FollowerGuard());
 	}
 
 }

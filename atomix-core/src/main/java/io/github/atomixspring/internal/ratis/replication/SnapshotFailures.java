@@ -48,8 +48,8 @@ final class SnapshotFailures {
 		this.leader = leader;
 		this.follower = follower;
 		this.problem = new Problem(logger, UnaryOperator.identity(),
-				(last) -> "Member '" + leader + "' replicates to member '" + follower + "' again, after "
-						+ this.failures + " failed transfers of a snapshot");
+				(_) -> "Member '" + leader + "' replicates to member '" + follower + "' again, after " + this.failures
+						+ " failed transfers of a snapshot");
 	}
 
 	synchronized void transferFailed(Throwable failure) {

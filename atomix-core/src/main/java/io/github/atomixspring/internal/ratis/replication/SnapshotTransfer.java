@@ -59,7 +59,7 @@ final class SnapshotTransfer {
 	 */
 	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot)
 			throws IOException, InterruptedException {
-		FileInfo file = snapshot.getFiles().get(0);
+		FileInfo file = snapshot.getFiles().getFirst();
 		int chunkBytes = RaftServerConfigKeys.Log.Appender
 			.snapshotChunkSizeMax(appender.getServer().getRaftServer().getProperties())
 			.getSizeInt();

@@ -88,7 +88,7 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
 		this.reads = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				DaemonThreads.named(name + "-reads"), (task, closed) -> task.run());
+				DaemonThreads.named(name + "-reads"), (task, _) -> task.run());
 		this.data = connections.apply(this);
 		this.control = connections.apply(this);
 	}

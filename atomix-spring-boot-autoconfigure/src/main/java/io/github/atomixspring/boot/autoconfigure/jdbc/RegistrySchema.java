@@ -178,7 +178,7 @@ final class RegistrySchema {
 		try {
 			String location = ((StringUtils.hasText(platform)) ? resolver.resolveAll(platform.strip(), schema)
 					: resolver.resolveAll(connection, schema))
-				.get(0);
+				.getFirst();
 			String script = this.resources.getResource(location).getContentAsString(StandardCharsets.UTF_8);
 			if (schema.equals(ALL_TABLES)) {
 				script = SchemaScript.statement(script, this.table.nameInScript()) + ";";

@@ -70,7 +70,7 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 		}
 		Environment environment = beans.getBean(Environment.class);
 		String on = String.join(",", all().filter((name) -> isOn(environment, name, false)).toList());
-		return (generation,
+		return (_,
 				code) -> code.addInitializer(code.getMethods()
 					.add("checkAtomixSwitches",
 							(method) -> method.addModifiers(Modifier.PUBLIC)

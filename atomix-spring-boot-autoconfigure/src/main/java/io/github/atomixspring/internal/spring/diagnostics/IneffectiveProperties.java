@@ -98,7 +98,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 		else if (hasBean.test("atomixCoherentCacheManager") && !caffeine && !mayUseRedis()) {
 			// A profile that turns shared caches off may leave their properties alone.
 			String property = (redis) ? REDIS_EXPIRY
-					: own.filter((name) -> Switches.isOn(this.environment, SHARED, true)).orElse(null);
+					: own.filter((_) -> Switches.isOn(this.environment, SHARED, true)).orElse(null);
 			if (property != null) {
 				throw ignored(property, "local", CAFFEINE_SPEC + "=expireAfterWrite=...", violation);
 			}

@@ -62,7 +62,7 @@ public final class SharedClusterWarnings implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		if (this.launch == Launch.DEVTOOLS) {
 			// A client only knows the voters of a registry once it has connected.
-			this.node.session().addListener((session, state) -> warnOfOtherHosts());
+			this.node.session().addListener((_, _) -> warnOfOtherHosts());
 			warnOfOtherHosts();
 		}
 	}

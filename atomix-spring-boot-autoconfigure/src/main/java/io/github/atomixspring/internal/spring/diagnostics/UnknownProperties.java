@@ -229,7 +229,7 @@ final class UnknownProperties {
 	private RuntimeException failure(Violation violation) {
 		String name = this.refused.keySet().iterator().next();
 		List<Unknown> all = new ArrayList<>(this.refused.values());
-		RuntimeException failure = violation.of(name, all.get(0).shown().getValue(), all.get(0).reason(),
+		RuntimeException failure = violation.of(name, all.getFirst().shown().getValue(), all.getFirst().reason(),
 				String.join(". ", all.stream().map(Unknown::advice).toList()));
 		failure.initCause(
 				new UnboundConfigurationPropertiesException(new TreeSet<>(all.stream().map(Unknown::shown).toList())));

@@ -168,7 +168,7 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		checkProxy(bean, type);
 		Object proxy = advise(bean, beanName);
 		ProxyReach.checkInterfaces(proxy, type,
-				this.methods.findAll(type).stream().map((guards) -> guards.get(0)).toList());
+				this.methods.findAll(type).stream().map((guards) -> guards.getFirst()).toList());
 		List<Class<?>> classes = List.of(proxy.getClass(), type);
 		if (!this.checked.contains(classes) && !NativeDetector.inNativeImage()) {
 			new SelfCalls<>(type, this.methods, this::nameOf).check(AopUtils.isCglibProxy(proxy));
@@ -220,7 +220,7 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		if (!(bean instanceof Advised) && !Proxy.isProxyClass(type) && Modifier.isFinal(type.getModifiers())
 				&& (isProxyTargetClass() || ClassUtils.getAllInterfacesForClass(type).length == 0)) {
 			throw new InvalidAnnotationException(
-					this.methods.findAll(type).iterator().next().get(0).describe()
+					this.methods.findAll(type).iterator().next().getFirst().describe()
 							+ " would have no effect: the class is final, and a proxy cannot extend it",
 					"Use a class that is neither final nor a record");
 		}
@@ -246,7 +246,7 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 				known.chain = prepareChain(guards);
 			}
 			catch (InvalidAnnotationException ex) {
-				warn("After a refresh, " + guards.get(0).describe() + " keeps its former values. " + ex.getMessage()
+				warn("After a refresh, " + guards.getFirst().describe() + " keeps its former values. " + ex.getMessage()
 						+ ". " + ex.getAction());
 			}
 		});
@@ -384,10 +384,10 @@ public abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	private @Nullable Object pass(MethodInvocation invocation, List<P> chain) throws Throwable {
 		if (chain.size() <= 1) {
-			return (chain.isEmpty()) ? invocation.proceed() : invoke(invocation, chain.get(0));
+			return (chain.isEmpty()) ? invocation.proceed() : invoke(invocation, chain.getFirst());
 		}
 		MethodInterceptor rest = (call) -> pass(call, chain.subList(1, chain.size()));
-		return invoke(new NestedInvocation((ProxyMethodInvocation) invocation, rest), chain.get(0));
+		return invoke(new NestedInvocation((ProxyMethodInvocation) invocation, rest), chain.getFirst());
 	}
 
 	private Prepared find(Method method, Class<?> type) {

@@ -92,7 +92,7 @@ public final class AdvisedMethod {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
 		// Unlike whenComplete, handle does not wrap the failure, which would print it.
-		result.handle((value, failure) -> {
+		result.handle((_, failure) -> {
 			if (failure != null) {
 				outcome.complete(call.end(AtomixException.unwrap(failure)));
 			}

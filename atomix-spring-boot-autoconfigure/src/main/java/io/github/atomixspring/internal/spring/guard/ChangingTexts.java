@@ -90,10 +90,10 @@ final class ChangingTexts {
 
 	private static boolean printsChangingField(Class<?> type, List<Field> fields, Set<Class<?>> seen) {
 		OwnCode code = new OwnCode(type);
-		Reach text = code.reach(ClassUtils.getMethod(type, "toString"), (method) -> true);
+		Reach text = code.reach(ClassUtils.getMethod(type, "toString"), (_) -> true);
 		Set<String> assigned = new HashSet<>();
 		Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ChangingTexts::mayBeMutator))
-			.forEach((mutator) -> assigned.addAll(code.reach(mutator, (method) -> true).writes()));
+			.forEach((mutator) -> assigned.addAll(code.reach(mutator, (_) -> true).writes()));
 		// A text that reads no field comes from reflection or is that of a record. What
 		// it assigns itself is a cache, and of a field that it asks it may print a part.
 		return fields.stream()

@@ -67,7 +67,7 @@ public final class CoroutineBinding extends AbstractCoroutineContextElement
 		Job job = context.get(Job.Key);
 		if (job != null && this.coroutine.ended().isDone()) {
 			CompletableFuture<Void> ended = this.coroutine.begin();
-			job.invokeOnCompletion((cause) -> {
+			job.invokeOnCompletion((_) -> {
 				ended.complete(null);
 				return Unit.INSTANCE;
 			});

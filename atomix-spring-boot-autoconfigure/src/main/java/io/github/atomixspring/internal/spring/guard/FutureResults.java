@@ -53,11 +53,11 @@ public final class FutureResults {
 	public static CompletableFuture<@Nullable Object> follow(CompletionStage<?> work,
 			Supplier<? extends CompletionStage<?>> ending) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-		work.whenComplete((value, failure) -> ending.get().whenComplete((ended, ex) -> {
+		work.whenComplete((value, failure) -> ending.get().whenComplete((_, ex) -> {
 			Throwable first = (failure != null) ? failure : ex;
 			Futures.complete(result, value, (first != null) ? AtomixException.unwrap(first) : null);
 		}));
-		result.whenComplete((value, ex) -> {
+		result.whenComplete((_, _) -> {
 			if (result.isCancelled() && work instanceof Future<?> future) {
 				future.cancel(true);
 			}

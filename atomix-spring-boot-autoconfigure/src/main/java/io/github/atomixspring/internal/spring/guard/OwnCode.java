@@ -145,7 +145,7 @@ final class OwnCode {
 	}
 
 	private @Nullable Method find(Class<?> owner, String signature) {
-		return this.methods.computeIfAbsent(owner, (key) -> {
+		return this.methods.computeIfAbsent(owner, (_) -> {
 			Map<String, Method> found = new HashMap<>();
 			// Only the JVM's own list knows which of several default methods applies.
 			Stream.of(owner.getMethods()).forEach((method) -> found.putIfAbsent(signature(method), method));
@@ -207,7 +207,7 @@ final class OwnCode {
 	}
 
 	private Optional<ClassModel> load(String name) {
-		return this.classes.computeIfAbsent(name, (key) -> {
+		return this.classes.computeIfAbsent(name, (_) -> {
 			if (!this.hierarchy.containsKey(name) && !isNested(name)) {
 				return Optional.empty();
 			}

@@ -200,7 +200,7 @@ final class SelfCalls<A extends Annotation> {
 	}
 
 	private List<GuardedMethod<A>> guardsOf(Method method) {
-		return this.guards.computeIfAbsent(method, (key) -> this.methods.find(method, this.type));
+		return this.guards.computeIfAbsent(method, (_) -> this.methods.find(method, this.type));
 	}
 
 	private Method specific(Method method) {

@@ -157,7 +157,7 @@ public final class BeanCodecs {
 			}
 			names = primary;
 		}
-		return (names.isEmpty()) ? null : this.beanFactory.getBean(names.get(0));
+		return (names.isEmpty()) ? null : this.beanFactory.getBean(names.getFirst());
 	}
 
 	private List<String> names(Class<?> codecType, Type type, boolean allowEagerInit) {

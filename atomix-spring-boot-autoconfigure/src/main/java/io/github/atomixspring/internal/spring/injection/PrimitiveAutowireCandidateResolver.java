@@ -129,7 +129,7 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 					descriptor.isEager()))
 			.filter((name) -> beanFactory.isAutowireCandidate(name, descriptor))
 			.toList();
-		return (names.size() == 1) ? names.get(0) : null;
+		return (names.size() == 1) ? names.getFirst() : null;
 	}
 
 	@Override

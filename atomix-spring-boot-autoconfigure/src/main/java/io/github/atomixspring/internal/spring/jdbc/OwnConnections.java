@@ -198,7 +198,7 @@ public class OwnConnections extends AbstractDataSource {
 	 */
 	private static Connection lend(DataSource origin, Connection connection, AutoCloseable giveBack) {
 		AtomicBoolean returned = new AtomicBoolean();
-		InvocationHandler handler = (proxy, method, arguments) -> {
+		InvocationHandler handler = (_, method, arguments) -> {
 			switch (method.getName()) {
 				case "close" -> {
 					if (!returned.getAndSet(true)) {

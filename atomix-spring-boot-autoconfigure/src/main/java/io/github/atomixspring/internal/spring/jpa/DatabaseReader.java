@@ -124,7 +124,7 @@ final class DatabaseReader implements AutoCloseable {
 	 * Reads the copies of entities that are all of one type.
 	 */
 	void load(List<LoadedEntity> entities) {
-		Class<?> type = entities.get(0).persister().getMappedClass();
+		Class<?> type = entities.getFirst().persister().getMappedClass();
 		List<Object> ids = entities.stream().map(LoadedEntity::id).toList();
 		for (int from = 0; from < ids.size(); from += BATCH_SIZE) {
 			this.copies.findMultiple(type, ids.subList(from, Math.min(ids.size(), from + BATCH_SIZE)));

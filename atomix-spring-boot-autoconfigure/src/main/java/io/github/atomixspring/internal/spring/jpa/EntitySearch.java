@@ -71,7 +71,7 @@ public final class EntitySearch {
 	 * loaded.
 	 */
 	public static boolean hasEntity(@Nullable Object value) {
-		return search(value, (field) -> true);
+		return search(value, (_) -> true);
 	}
 
 	static List<Field> fieldsOf(Class<?> type) {

@@ -47,7 +47,7 @@ final class RowCheck {
 				reader.compare(entity).ifPresent(found::add);
 			});
 			if (!found.isEmpty()) {
-				return !found.get(0).isChangedByOthers();
+				return !found.getFirst().isChangedByOthers();
 			}
 			Object[] row = (isRestrictedByAttributes(entity.persister())) ? reader.readRow(entity) : null;
 			return row != null && entity.attributes((i) -> entity.differsFromRow(i, row)).isEmpty();
@@ -65,7 +65,7 @@ final class RowCheck {
 			return !persister.hasWhereRestrictions();
 		}
 		Set<String> mapped = new HashSet<>();
-		persister.forEachSelectable((index, column) -> mapped.add(normalize(column.getSelectionExpression())));
+		persister.forEachSelectable((_, column) -> mapped.add(normalize(column.getSelectionExpression())));
 		SessionFactoryImplementor factory = persister.getFactory();
 		String sql = normalize(restriction.value());
 		return !sql.contains("select") && Template

@@ -70,7 +70,7 @@ final class StaleEntities implements SessionEventListener {
 	}
 
 	static StaleEntities of(SessionImplementor session, StaleEntityWarnings warnings) {
-		return sessions.computeIfAbsent(session, (key) -> {
+		return sessions.computeIfAbsent(session, (_) -> {
 			StaleEntityListener.register(session.getFactory());
 			StaleEntities entities = new StaleEntities(session, warnings);
 			session.addEventListeners(entities);
@@ -106,7 +106,7 @@ final class StaleEntities implements SessionEventListener {
 	 * out of an entity, since Hibernate would not save that change.
 	 */
 	void watch(Object entity, BooleanSupplier changed) {
-		List<BooleanSupplier> values = this.formerValues.computeIfAbsent(entity, (key) -> new ArrayList<>());
+		List<BooleanSupplier> values = this.formerValues.computeIfAbsent(entity, (_) -> new ArrayList<>());
 		if (values.size() == MAX_FORMER_VALUES) {
 			values.remove(MAX_FORMER_VALUES / 2);
 		}
@@ -128,7 +128,7 @@ final class StaleEntities implements SessionEventListener {
 	 * role.
 	 */
 	void afterBegin() {
-		retry((entity) -> true, SessionRefresh::refreshReadable);
+		retry((_) -> true, SessionRefresh::refreshReadable);
 	}
 
 	/**

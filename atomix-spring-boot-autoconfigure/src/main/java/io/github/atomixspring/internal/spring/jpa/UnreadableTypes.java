@@ -58,7 +58,7 @@ final class UnreadableTypes {
 
 	static void add(EntityPersister type, Supplier<Reader> reader, RuntimeException failure) {
 		if (isRefused(failure)) {
-			Map<Reader, Long> readers = failures.computeIfAbsent(type, (key) -> new ConcurrentHashMap<>());
+			Map<Reader, Long> readers = failures.computeIfAbsent(type, (_) -> new ConcurrentHashMap<>());
 			if (readers.size() < MAX_READERS_PER_TYPE) {
 				readers.put(reader.get(), Schedulers.fallback().nanoTime());
 			}

@@ -84,7 +84,7 @@ record Values(SessionFactoryImplementor factory) {
 	}
 
 	boolean isSame(Type type, @Nullable Object before, @Nullable Object after) {
-		return matches(type, before, after, (first, second) -> false);
+		return matches(type, before, after, (_, _) -> false);
 	}
 
 	/**

@@ -72,7 +72,7 @@ public final class ReplicaHolder implements DisposableBean {
 
 	public void startInBackground(Consumer<AtomixReplica> start) {
 		Thread thread = DaemonThreads.named("atomix-start").newThread(() -> start.accept(this.replica));
-		thread.setUncaughtExceptionHandler((failed, ex) -> this.failure = ex);
+		thread.setUncaughtExceptionHandler((_, ex) -> this.failure = ex);
 		thread.start();
 		this.starting = thread;
 	}

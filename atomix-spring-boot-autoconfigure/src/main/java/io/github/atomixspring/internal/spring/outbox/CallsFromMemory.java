@@ -74,8 +74,8 @@ public final class CallsFromMemory implements ProblemRegister.Source {
 		this.total.increment();
 		this.last = new Sent(call.destination(), reason, Schedulers.fallback().nanoTime());
 		CompletableFuture<?> outcome = CompletableFuture.completedFuture(call)
-			.thenCompose((committed) -> send.get())
-			.whenComplete((result, failure) -> {
+			.thenCompose((_) -> send.get())
+			.whenComplete((_, failure) -> {
 				if (failure != null) {
 					Throwable cause = AtomixException.unwrap(failure);
 					logger.error(
@@ -85,7 +85,7 @@ public final class CallsFromMemory implements ProblemRegister.Source {
 				}
 			});
 		this.waiting.add(outcome);
-		outcome.whenComplete((result, failure) -> this.waiting.remove(outcome));
+		outcome.whenComplete((_, _) -> this.waiting.remove(outcome));
 		return outcome;
 	}
 
@@ -123,7 +123,7 @@ public final class CallsFromMemory implements ProblemRegister.Source {
 	 */
 	CompletableFuture<Void> ended() {
 		// Each failure has been logged.
-		return Futures.allOf(this.waiting.stream()).exceptionally((ex) -> null);
+		return Futures.allOf(this.waiting.stream()).exceptionally((_) -> null);
 	}
 
 	private record Sent(String destination, String reason, long time) {

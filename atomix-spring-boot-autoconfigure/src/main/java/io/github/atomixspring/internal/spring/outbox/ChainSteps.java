@@ -57,7 +57,7 @@ final class ChainSteps {
 	static void run(Object subscriber, Runnable step) {
 		Object chain = endOf(subscriber);
 		Map<Object, ChainSteps> running = RUNNING.get();
-		ChainSteps steps = running.computeIfAbsent(chain, (key) -> new ChainSteps());
+		ChainSteps steps = running.computeIfAbsent(chain, (_) -> new ChainSteps());
 		steps.due.add(step);
 		if (steps.nested == MAX_NESTED) {
 			return;

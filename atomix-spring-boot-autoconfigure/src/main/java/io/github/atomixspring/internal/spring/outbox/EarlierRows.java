@@ -90,12 +90,10 @@ final class EarlierRows {
 			.map((each) -> call.cancels() ? this.canceling.put(each, ended) : this.canceling.get(each))
 			.filter(Objects::nonNull)
 			.toList();
-		return Futures.allOf(earlier.stream())
-			.thenCompose((done) -> begin(call, policy))
-			.whenComplete((done, failure) -> {
-				this.canceling.remove(call, ended);
-				ended.complete(null);
-			});
+		return Futures.allOf(earlier.stream()).thenCompose((_) -> begin(call, policy)).whenComplete((_, _) -> {
+			this.canceling.remove(call, ended);
+			ended.complete(null);
+		});
 	}
 
 	private CompletableFuture<Void> begin(OutboxCall call, WaitPolicy policy) {
@@ -123,13 +121,13 @@ final class EarlierRows {
 	}
 
 	private CompletableFuture<Boolean> isInTime(CompletableFuture<?> future, long timeout) {
-		CompletableFuture<Boolean> ended = future.thenApply((result) -> true);
+		CompletableFuture<Boolean> ended = future.thenApply((_) -> true);
 		return ended.isDone() ? ended : this.clock.completeOnTimeout(ended, false, timeout);
 	}
 
 	private CompletableFuture<Void> failed(Wait wait, Throwable failure) {
 		if (wait.retriesAfter(failure) && wait.deadline() - this.clock.nanoTime() > PAUSE) {
-			return this.clock.delay(PAUSE).thenCompose((elapsed) -> attempt(wait));
+			return this.clock.delay(PAUSE).thenCompose((_) -> attempt(wait));
 		}
 		if (Failures.isLackOfRoom(failure) && !wait.isBrief()) {
 			return CompletableFuture.failedFuture(failure);

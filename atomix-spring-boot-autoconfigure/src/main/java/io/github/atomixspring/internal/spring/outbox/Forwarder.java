@@ -141,7 +141,7 @@ final class Forwarder {
 	private synchronized CompletableFuture<Void> forwardBefore(OutboxCall call, Place place,
 			Function<Place, CompletableFuture<Void>> request) {
 		hurry(place);
-		return request.apply(place).thenCompose((done) -> {
+		return request.apply(place).thenCompose((_) -> {
 			if (lanesOf(call.destination()).isEmpty()) {
 				return CompletableFuture.completedFuture(null);
 			}
@@ -221,8 +221,8 @@ final class Forwarder {
 	 * left that would cancel or replace what the call adds.
 	 */
 	CompletableFuture<Boolean> keepsRowOf(OutboxCall call) {
-		return withdraw(call.cancellations()).exceptionally((failure) -> null)
-			.thenCompose((applied) -> onLoop(() -> this.parts.table().hasWithdrawal(call.cancellations())));
+		return withdraw(call.cancellations()).exceptionally((_) -> null)
+			.thenCompose((_) -> onLoop(() -> this.parts.table().hasWithdrawal(call.cancellations())));
 	}
 
 	/**
@@ -236,7 +236,7 @@ final class Forwarder {
 	}
 
 	private Backlog backlog(Place place) {
-		return this.backlogs.computeIfAbsent(place, (absent) -> {
+		return this.backlogs.computeIfAbsent(place, (_) -> {
 			Backlog backlog = new Backlog(place);
 			planTurn(backlog, 0);
 			return backlog;

@@ -115,7 +115,7 @@ final class OutboxDatabase {
 	}
 
 	String identity(OutboxStatements jdbc) {
-		return jdbc.query(sql(selectIdentity()), (row) -> row.getString(1)).get(0);
+		return jdbc.query(sql(selectIdentity()), (row) -> row.getString(1)).getFirst();
 	}
 
 	SqlDialect dialect() {

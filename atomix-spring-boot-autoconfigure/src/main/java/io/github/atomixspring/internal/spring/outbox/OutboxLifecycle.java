@@ -123,7 +123,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		Atomix node = this.atomix;
 		if (node != null && node.isRunning()) {
 			Schedulers.of(node)
-				.completeOnTimeout(this.fromMemory.ended().thenApply((ended) -> true), false,
+				.completeOnTimeout(this.fromMemory.ended().thenApply((_) -> true), false,
 						this.shutdown.limit(STOP_TIMEOUT).toNanos())
 				.join();
 		}

@@ -274,7 +274,7 @@ final class OutboxOpening {
 	 * no rows. It fails if there may be rows that cannot be forwarded.
 	 */
 	CompletableFuture<Optional<Forwarder>> forwarderFor(String destination) {
-		return this.firstAttempt.thenCompose((attempted) -> mustOpenFor(destination))
+		return this.firstAttempt.thenCompose((_) -> mustOpenFor(destination))
 			.thenCompose((must) -> (must && !this.stopped) ? attemptSoon() : CompletableFuture.completedFuture(must))
 			.thenApply((rowsMayWait) -> {
 				Open current = this.state.open();

@@ -72,7 +72,7 @@ final class Passing {
 		Sorting sorting = new Sorting(closed, existing);
 		ages.accept(sorting.ages);
 		if (existing.isEmpty()) {
-			return sorting.of(page, (row) -> false);
+			return sorting.of(page, (_) -> false);
 		}
 		deleteReplaced(queue, page.rows());
 		// The rows of an existing lane follow it anyway.
@@ -111,8 +111,7 @@ final class Passing {
 			.stream()
 			.map(Row::call)
 			.anyMatch((call) -> call != null && call.group() != null && call.orderingKey() != null);
-		Earlier earlier = findEarlier(queue, lane, page, crosses ? this.lanes.firstRows(queue) : Map.of(),
-				(call) -> true);
+		Earlier earlier = findEarlier(queue, lane, page, crosses ? this.lanes.firstRows(queue) : Map.of(), (_) -> true);
 		int free = (int) earlier.page().rows().stream().takeWhile(earlier.holdsBack().negate()).count();
 		if (free == 0 && !page.rows().isEmpty()) {
 			OutboxCall call = Objects.requireNonNull(page.rows().getFirst().call());

@@ -50,7 +50,7 @@ final class PendingCalls {
 	synchronized CompletableFuture<?> add(Key key, OutboxCall request, Delivery delivery) {
 		Pending call = new Pending(key, this.calls.size(), request, delivery);
 		if (request.cancelsAll()) {
-			this.cancellations.computeIfAbsent(new Cancellation(key.node(), request), (absent) -> new TreeSet<>())
+			this.cancellations.computeIfAbsent(new Cancellation(key.node(), request), (_) -> new TreeSet<>())
 				.add(call.place);
 		}
 		this.calls.add(call);
@@ -76,9 +76,7 @@ final class PendingCalls {
 	 * Returns whether the last call for a key adds something, or null if there is none.
 	 */
 	synchronized @Nullable Boolean adds(Key key) {
-		return withKey(key).reduce((earlier, later) -> later)
-			.map((call) -> !call.cancels && !isCanceled(call))
-			.orElse(null);
+		return withKey(key).reduce((_, later) -> later).map((call) -> !call.cancels && !isCanceled(call)).orElse(null);
 	}
 
 	/**
@@ -212,7 +210,7 @@ final class PendingCalls {
 		}
 
 		void deliver() {
-			this.delivery.deliver().whenComplete((result, failure) -> Futures.complete(this.outcome, null, failure));
+			this.delivery.deliver().whenComplete((_, failure) -> Futures.complete(this.outcome, null, failure));
 		}
 
 		void abandon() {

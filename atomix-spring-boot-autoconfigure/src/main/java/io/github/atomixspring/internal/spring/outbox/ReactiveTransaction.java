@@ -141,7 +141,7 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 	@Override
 	public Mono<Void> afterCompletion(int status) {
 		synchronized (this.context) {
-			this.context.getResources().compute(ReactiveTransaction.class, (key, ended) -> this.outer);
+			this.context.getResources().compute(ReactiveTransaction.class, (_, _) -> this.outer);
 		}
 		settle(status == STATUS_COMMITTED);
 		return Mono.empty();

@@ -76,7 +76,7 @@ public final class ReactiveTransactionTracker implements BeanPostProcessor, Disp
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (this.enabled && !this.reachable && !bean.getClass().getName().startsWith("io.github.atomixspring.")) {
-			ReflectionUtils.doWithFields(bean.getClass(), (field) -> this.reachable = true,
+			ReflectionUtils.doWithFields(bean.getClass(), (_) -> this.reachable = true,
 					(field) -> this.entryPoints.stream().anyMatch((type) -> type.isAssignableFrom(field.getType())));
 		}
 		return bean;

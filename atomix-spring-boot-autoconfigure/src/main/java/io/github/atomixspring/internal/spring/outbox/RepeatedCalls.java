@@ -121,11 +121,11 @@ public final class RepeatedCalls {
 	}
 
 	private CompletableFuture<Void> attempt(Call call) {
-		CompletableFuture<?> answer = CompletableFuture.completedFuture(call).thenCompose((due) -> call.attempt.get());
+		CompletableFuture<?> answer = CompletableFuture.completedFuture(call).thenCompose((_) -> call.attempt.get());
 		CompletableFuture<Void> ended = new CompletableFuture<>();
 		// Only now, since what waits for this holds up the later calls of its proxy.
 		call.lastAttempt = ended;
-		answer.whenComplete((result, failure) -> {
+		answer.whenComplete((_, failure) -> {
 			Throwable refusal = (failure != null) ? AtomixException.unwrap(failure) : null;
 			if (refusal != null && Outages.isRefusal(refusal)) {
 				refused(call, refusal);
@@ -294,7 +294,7 @@ public final class RepeatedCalls {
 		}
 
 		void follow(CompletableFuture<?> source) {
-			source.whenComplete((result, failure) -> Futures.complete(this.outcome, null, failure));
+			source.whenComplete((_, failure) -> Futures.complete(this.outcome, null, failure));
 		}
 
 	}

@@ -184,7 +184,7 @@ final class RowWriter {
 		@Override
 		public CompletableFuture<?> deliver() {
 			// The row is safe, however the attempt ends.
-			return this.forwarding.get().handle((done, failure) -> null);
+			return this.forwarding.get().handle((_, _) -> null);
 		}
 
 		@Override

@@ -90,8 +90,7 @@ final class ScopedOperators {
 					&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) ? flux : new ScopedFlux(flux, length);
 		}
 		return (operator instanceof ParallelFlux)
-				? Operators.<Object, Object>liftPublisher((source, actual) -> new ScopedSubscriber(actual))
-					.apply(operator)
+				? Operators.<Object, Object>liftPublisher((_, actual) -> new ScopedSubscriber(actual)).apply(operator)
 				: operator;
 	}
 

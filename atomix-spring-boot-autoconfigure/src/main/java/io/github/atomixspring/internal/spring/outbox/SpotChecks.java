@@ -71,7 +71,7 @@ final class SpotChecks {
 		if (!begin(queue, start)) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return Futures.attempt(check).whenComplete((checked, failure) -> end(queue, start));
+		return Futures.attempt(check).whenComplete((_, _) -> end(queue, start));
 	}
 
 	private synchronized boolean begin(String queue, long now) {

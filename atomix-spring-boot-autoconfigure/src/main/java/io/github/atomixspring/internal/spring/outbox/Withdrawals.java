@@ -73,7 +73,7 @@ final class Withdrawals {
 			return CompletableFuture.failedFuture(new LimitExceededException(
 					MAX_KEYS + " keys of '" + destination + "' wait to be looked up in the outbox"));
 		}
-		return keys.computeIfAbsent(cancellation, (absent) -> new CompletableFuture<>());
+		return keys.computeIfAbsent(cancellation, (_) -> new CompletableFuture<>());
 	}
 
 	private void planTurn(String destination) {
