@@ -100,15 +100,13 @@ final class Comparators {
 	 * order is always that of the JDK.
 	 */
 	static @Nullable Comparator<?> of(Object container) {
-		Comparator<?> comparator = null;
-		switch (container) {
-			case SortedMap<?, ?> map -> comparator = map.comparator();
-			case SortedSet<?> set -> comparator = set.comparator();
-			case PriorityQueue<?> queue -> comparator = queue.comparator();
-			case PriorityBlockingQueue<?> queue -> comparator = queue.comparator();
-			default -> {
-			}
-		}
+		Comparator<?> comparator = switch (container) {
+			case SortedMap<?, ?> map -> map.comparator();
+			case SortedSet<?> set -> set.comparator();
+			case PriorityQueue<?> queue -> queue.comparator();
+			case PriorityBlockingQueue<?> queue -> queue.comparator();
+			default -> null;
+		};
 		if (comparator != null
 				&& (REVERSE_ORDERS.contains(comparator.getClass().getName()) || Collections.reverseOrder(comparator)
 					.getClass()

@@ -186,8 +186,8 @@ final class KeyEquality {
 				Collections.reverse(reversed);
 				yield Stream.of((content instanceof Set) ? new LinkedHashSet<>(reversed) : reversed);
 			}
-			default -> (content instanceof UUID id)
-					? Stream.of(new UUID(id.getMostSignificantBits(), ~id.getLeastSignificantBits())) : Stream.empty();
+			case UUID id -> Stream.of(new UUID(id.getMostSignificantBits(), ~id.getLeastSignificantBits()));
+			case null, default -> Stream.empty();
 		};
 	}
 

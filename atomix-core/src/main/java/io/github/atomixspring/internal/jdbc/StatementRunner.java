@@ -110,7 +110,7 @@ public record StatementRunner(Connection connection, StatementIsolation isolatio
 			case byte[] bytes -> statement.setBytes(index, bytes);
 			case Integer number -> statement.setInt(index, number);
 			case String text -> statement.setString(index, text);
-			default -> statement.setObject(index, value);
+			case null, default -> statement.setObject(index, value);
 		}
 	}
 

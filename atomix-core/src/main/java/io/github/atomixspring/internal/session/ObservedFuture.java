@@ -114,16 +114,14 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 	}
 
 	private static OperationOutcome outcomeOf(@Nullable Throwable failure) {
-		if (failure == null) {
-			return OperationOutcome.SUCCESS;
-		}
 		return switch (failure) {
+			case null -> OperationOutcome.SUCCESS;
 			case UnavailableException _ -> OperationOutcome.UNAVAILABLE;
 			case UnknownOutcomeException _ -> OperationOutcome.UNKNOWN;
 			case LimitExceededException _ -> OperationOutcome.LIMIT;
 			case CommandRejectedException _, ConfigurationMismatchException _ -> OperationOutcome.REJECTED;
-			default -> (failure instanceof PrimitiveClosedException || failure instanceof CancellationException)
-					? OperationOutcome.CANCELLED : OperationOutcome.ERROR;
+			case PrimitiveClosedException _, CancellationException _ -> OperationOutcome.CANCELLED;
+			default -> OperationOutcome.ERROR;
 		};
 	}
 

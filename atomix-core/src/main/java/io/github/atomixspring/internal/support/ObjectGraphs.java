@@ -69,7 +69,8 @@ public final class ObjectGraphs {
 			case Object[] elements -> Arrays.stream(elements);
 			case Map.Entry<?, ?> entry -> Stream.of(entry.getKey(), entry.getValue());
 			case AtomicReference<?> reference -> Stream.ofNullable(reference.get());
-			default -> (value instanceof Optional<?> optional) ? optional.stream() : fields.apply(value);
+			case Optional<?> optional -> optional.stream();
+			default -> fields.apply(value);
 		};
 	}
 

@@ -86,15 +86,13 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 	 */
 	public static BackupReply failed(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
-		int outcome = UNKNOWN;
-		switch (cause) {
-			case InsufficientStorageException _ -> outcome = NO_ROOM;
-			case InsufficientMemoryException _ -> outcome = NO_MEMORY;
-			case BackupException _ -> outcome = REFUSED;
-			case AtomixException _ when !(cause instanceof UnknownOutcomeException) -> outcome = AGAIN;
-			default -> {
-			}
-		}
+		int outcome = switch (cause) {
+			case InsufficientStorageException _ -> NO_ROOM;
+			case InsufficientMemoryException _ -> NO_MEMORY;
+			case BackupException _ -> REFUSED;
+			case AtomixException _ when !(cause instanceof UnknownOutcomeException) -> AGAIN;
+			default -> UNKNOWN;
+		};
 		return new BackupReply(outcome, ChangeReply.printable(String.valueOf(cause.getMessage())), 0, 0, 0);
 	}
 

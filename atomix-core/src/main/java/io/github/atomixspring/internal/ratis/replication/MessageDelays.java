@@ -97,7 +97,7 @@ public final class MessageDelays {
 				describe(request.getServerRequest().getRequestorId(), Message.Type.SNAPSHOT, false);
 			case InstallSnapshotReplyProto reply ->
 				describe(reply.getServerReply().getRequestorId(), Message.Type.SNAPSHOT, true);
-			default -> null;
+			case null, default -> null;
 		};
 	}
 

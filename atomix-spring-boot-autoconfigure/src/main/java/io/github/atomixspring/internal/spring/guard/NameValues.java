@@ -129,11 +129,12 @@ final class NameValues implements TypeConverter {
 
 	private static Object normalizeTime(Object value) {
 		return switch (value) {
-			case OffsetDateTime _, ChronoZonedDateTime _ -> Instant.from((TemporalAccessor) value);
+			case OffsetDateTime _, ChronoZonedDateTime<?> _ -> Instant.from((TemporalAccessor) value);
 			case OffsetTime time -> time.withOffsetSameInstant(ZoneOffset.UTC);
 			// The date and the time of JDBC are local ones, which have no instant.
 			case Date date when !(date instanceof java.sql.Date || date instanceof java.sql.Time) -> date.toInstant();
-			default -> (value instanceof Calendar calendar) ? calendar.toInstant() : value;
+			case Calendar calendar -> calendar.toInstant();
+			default -> value;
 		};
 	}
 

@@ -141,7 +141,7 @@ record Values(SessionFactoryImplementor factory) {
 			return value;
 		}
 		return switch (type) {
-			case BasicType _ -> copy(type, value);
+			case BasicType<?> _ -> copy(type, value);
 			case ComponentType embedded ->
 				copyWithoutEntities(embedded.getSubtypes(), embedded.getPropertyValues(value));
 			case EntityType association -> {
