@@ -64,7 +64,7 @@ final class LockedTransaction implements Part {
 			return null;
 		}
 		OpenTransaction open = OpenTransaction.current();
-		return Objects.requireNonNullElseGet(open.part(LockedTransaction.class),
+		return (open.isCompleted()) ? null : Objects.requireNonNullElseGet(open.part(LockedTransaction.class),
 				() -> open.attach(new LockedTransaction(open)));
 	}
 

@@ -88,6 +88,9 @@ public final class OpenTransaction {
 	public static OpenTransaction current() {
 		OpenTransaction current = find();
 		if (current == null) {
+			current = TransactionCallbacks.findEndedElsewhere();
+		}
+		if (current == null) {
 			// A listener of the application may come before ours.
 			OpenTransaction beginning = WorkThread.beginning();
 			current = (beginning != null && !beginning.callbacks.isRegistered()) ? beginning
@@ -233,6 +236,13 @@ public final class OpenTransaction {
 	 */
 	public boolean isCompleting() {
 		return this.callbacks.isCompleting();
+	}
+
+	/**
+	 * Returns whether no callback will follow, so that it can keep nothing more.
+	 */
+	public boolean isCompleted() {
+		return this.callbacks.isCompleted();
 	}
 
 	/**

@@ -91,6 +91,18 @@ final class TransactionCallbacks implements TransactionSynchronization {
 		});
 	}
 
+	/**
+	 * Returns the calling thread's transaction if another thread has ended it.
+	 */
+	static @Nullable OpenTransaction findEndedElsewhere() {
+		for (TransactionSynchronization present : TransactionSynchronizationManager.getSynchronizations()) {
+			if (present instanceof TransactionCallbacks callbacks && callbacks.isCompleted()) {
+				return callbacks.transaction;
+			}
+		}
+		return null;
+	}
+
 	void register() {
 		this.registered = true;
 		TransactionSynchronizationManager.registerSynchronization(this);
@@ -119,7 +131,8 @@ final class TransactionCallbacks implements TransactionSynchronization {
 	 */
 	boolean areActive() {
 		return !this.suspended && TransactionSynchronizationManager.isSynchronizationActive()
-				&& (!this.completing || TransactionSynchronizationManager.getSynchronizations().contains(this));
+				&& ((this.transaction.isManaged() && !this.completing)
+						|| TransactionSynchronizationManager.getSynchronizations().contains(this));
 	}
 
 	boolean isSuspended() {
