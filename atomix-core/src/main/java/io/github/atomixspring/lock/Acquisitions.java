@@ -71,6 +71,8 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 
 	private final WaitList<LockGrant> waits;
 
+	private final HolderQuestions questions;
+
 	private final LongSupplier clock;
 
 	private final Consumer<LockGrant> lossHandler;
@@ -99,6 +101,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 		this.fencing = CallerContext.of(session).fencing();
 		this.mailbox = mailbox;
 		this.waits = new WaitList<>(session, null, mailbox, this);
+		this.questions = new HolderQuestions(session, mailbox);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
 	}
@@ -129,24 +132,76 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 		return this.waits;
 	}
 
+	Wait<LockGrant> begin(PrimitiveId lock, Terms terms) {
+		return limit(this.waits.begin(lock, (number) -> acquire(lock, number, terms)), terms);
+	}
+
+	private Wait<LockGrant> limit(Wait<LockGrant> wait, Terms terms) {
+		if (terms.waits() && terms.timeout() instanceof Duration timeout) {
+			this.waits.limitAcquisition(wait, timeout, terms.strict());
+		}
+		return wait;
+	}
+
+	// Nobody is told that a lock is held if only its release has yet to arrive.
+	private CompletableFuture<Result> acquire(PrimitiveId lock, long number, Terms terms) {
+		Command command = new LockMessages.Acquire(lock, number, terms.waits(), terms.lease(),
+				terms.earlyAt(this.session.featureLevel()));
+		CompletableFuture<Result> answer = ask(number, command, terms.lease());
+		// A longer wait has given the release all the time that a question would.
+		if (!(terms.timeout() instanceof Duration timeout) || timeout.compareTo(HolderQuestions.ANSWER_TIME) >= 0) {
+			return answer;
+		}
+		return answer.thenCompose(
+				(result) -> (((LockMessages.Reply) result).early() == null || has(result, LockMessages.Reply.GRANTED))
+						? answer
+						: after(timeout,
+								() -> this.waits.isWanted(number) ? isKept(lock)
+										: CompletableFuture.completedFuture(true))
+							.thenCompose((kept) -> this.mailbox
+								.start(() -> (kept || terms.waits() || !this.waits.isWanted(number)) ? answer
+										: ask(number, command, terms.lease()))));
+	}
+
+	private <T> CompletableFuture<T> after(Duration delay, Supplier<CompletableFuture<T>> step) {
+		if (!delay.isPositive()) {
+			return this.mailbox.start(step);
+		}
+		CompletableFuture<Void> due = new CompletableFuture<>();
+		this.mailbox.schedule(delay, () -> due.complete(null));
+		return due.thenCompose((_) -> step.get());
+	}
+
 	/**
-	 * Starts an acquisition.
-	 * @param queue whether to wait if the lock is held
-	 * @param lease the lease in milliseconds, or zero
-	 * @return the acquisition
+	 * Returns whether the holder of a lock confirms that it has no release on its way.
+	 * Called in the mailbox.
 	 */
-	Wait<LockGrant> begin(PrimitiveId lock, boolean queue, long lease) {
-		return this.waits.begin(lock,
-				(number) -> ask(number, new LockMessages.Acquire(lock, number, queue, lease), lease));
+	CompletableFuture<Boolean> isKept(PrimitiveId lock) {
+		boolean own = this.held.values().stream().anyMatch((grant) -> grant.lock().equals(lock) && isHeld(grant));
+		return (own) ? CompletableFuture.completedFuture(true) : this.questions.isKept(lock);
+	}
+
+	private void answerAsker(LockMessages.HolderAsked asked) {
+		long number = asked.acquisition();
+		if (!this.held.containsKey(number) && !this.waits.isWanted(number)) {
+			// Its release may not have left. If it has, this one changes nothing.
+			this.session.submit(new LockMessages.Release(asked.source(), number, new LockMessages.Loss(0)));
+		}
+		this.session.submit(new LockMessages.AnswerAsker(asked.source(), number, asked.asker(), asked.question()));
 	}
 
 	/**
 	 * Begins an acquisition that is refused unless its lock is free, and an acquisition
 	 * of another lock has been granted.
 	 */
-	Wait<LockGrant> beginAfter(PrimitiveId lock, Wait<LockGrant> previous, long lease) {
-		return this.waits.beginTentatively(lock, (number) -> ask(number,
-				new LockMessages.AcquireNext(lock, number, lease, previous.primitive(), previous.number()), lease));
+	Wait<LockGrant> beginAfter(PrimitiveId lock, Wait<LockGrant> previous, Terms terms) {
+		return limit(
+				this.waits.beginTentatively(lock,
+						(number) -> ask(number,
+								new LockMessages.AcquireNext(lock, number, terms.lease(), previous.primitive(),
+										previous.number(), terms.earlyAt(this.session.featureLevel())),
+								terms.lease())),
+				terms);
 	}
 
 	/**
@@ -275,7 +330,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 		LockMessages.Reply reply = (LockMessages.Reply) result;
 		return switch (reply.status()) {
 			case LockMessages.Reply.GRANTED ->
-				WaitList.Answer.granted(new LockGrant(this, lock, reply.token(), reply.loss()));
+				WaitList.Answer.granted(new LockGrant(this, lock, reply.token(), reply.loss(), reply.early() != null));
 			case LockMessages.Reply.QUEUED -> WaitList.Answer.queued();
 			default -> WaitList.Answer.refused();
 		};
@@ -352,7 +407,7 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 	void onEvent(Event event) {
 		switch (event) {
 			case LockMessages.Granted granted -> this.waits.granted(granted.source(), granted.acquisition(),
-					new LockGrant(this, granted.source(), granted.token(), granted.loss()));
+					new LockGrant(this, granted.source(), granted.token(), granted.loss(), granted.early() != null));
 			case LockMessages.Lost lost -> {
 				LockGrant grant = this.held.get(lost.acquisition());
 				if (grant != null) {
@@ -362,6 +417,8 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 					this.waits.restart(lost.acquisition());
 				}
 			}
+			case LockMessages.HolderAsked asked -> answerAsker(asked);
+			case LockMessages.HolderAnswered answer -> this.questions.answered(answer);
 			case Event.Resync _ -> {
 				this.waits.resync();
 				List.copyOf(this.held.values()).forEach(this::verify);

@@ -46,14 +46,17 @@ final class JointRequest {
 
 	private final PrimitiveSession session;
 
+	private final List<LockProxy> locks;
+
 	private final int size;
 
-	private final long lease;
+	private final Terms terms;
 
-	JointRequest(PrimitiveSession session, int size, long lease) {
-		this.session = session;
-		this.size = size;
-		this.lease = lease;
+	JointRequest(List<LockProxy> locks, Terms terms) {
+		this.session = locks.getFirst().acquisitions().session();
+		this.locks = locks;
+		this.size = locks.size();
+		this.terms = terms;
 	}
 
 	/**
@@ -72,8 +75,8 @@ final class JointRequest {
 			all = (this.parts.size() == this.size && !this.answer.isDone()) ? List.copyOf(this.parts.values()) : null;
 		}
 		if (all != null) {
-			this.session.submit(new LockMessages.AcquireAll(all.getFirst().lock(), all, this.lease))
-				.thenApply(Tokens.class::cast)
+			submit(new LockMessages.AcquireAll(all.getFirst().lock(), all, this.terms.lease(),
+					this.terms.earlyAt(this.session.featureLevel())), this.locks)
 				.whenComplete((tokens, ex) -> {
 					if (ex != null) {
 						this.answer.completeExceptionally(ex);
@@ -84,6 +87,21 @@ final class JointRequest {
 				});
 		}
 		return this.answer.thenApply((tokens) -> (tokens.grants().isEmpty()) ? REFUSED : tokens.grants().get(index));
+	}
+
+	/**
+	 * Sends the command, and repeats it if a lock may only be waiting for its release.
+	 * @param unasked the locks whose holders have not been asked
+	 */
+	private CompletableFuture<Tokens> submit(LockMessages.AcquireAll command, List<LockProxy> unasked) {
+		CompletableFuture<Tokens> outcome = this.session.submit(command).thenApply(Tokens.class::cast);
+		return outcome.thenCompose((tokens) -> unasked.stream()
+			.filter((lock) -> tokens.early() != null && lock.id().equals(tokens.taken()))
+			.findFirst()
+			.map((taken) -> taken.isKept()
+				.thenCompose((kept) -> (kept) ? outcome
+						: submit(command, unasked.stream().filter((lock) -> lock != taken).toList())))
+			.orElse(outcome));
 	}
 
 	/**

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Wait;
@@ -35,28 +34,27 @@ record LockCalls(LockProxy proxy) implements AsyncDistributedLock {
 
 	@Override
 	public CompletableFuture<LockHandle> lock() {
-		return require(this.proxy.begin(true, 0));
+		return require(this.proxy.begin(Terms.UNLIMITED));
 	}
 
 	@Override
 	public CompletableFuture<LockHandle> lock(Duration lease) {
-		return require(this.proxy.begin(true, Durations.positiveMillis(lease, "lease")));
+		return require(this.proxy.begin(new Terms(null, Durations.positiveMillis(lease, "lease"), false, false)));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock() {
-		return expose(this.proxy.begin(false, 0));
+		return expose(this.proxy.begin(Terms.IMMEDIATE));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout) {
-		return expose(this.proxy.begin(timeout, 0, StrictWaits.isSet()));
+		return expose(this.proxy.begin(Terms.within(timeout, 0)));
 	}
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout, Duration lease) {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		return expose(this.proxy.begin(timeout, Durations.positiveMillis(lease, "lease"), StrictWaits.isSet()));
+		return expose(this.proxy.begin(Terms.within(timeout, Durations.positiveMillis(lease, "lease"))));
 	}
 
 	private CompletableFuture<LockHandle> require(Wait<LockGrant> acquisition) {

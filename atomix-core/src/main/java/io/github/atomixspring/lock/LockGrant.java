@@ -34,6 +34,8 @@ final class LockGrant extends Hold {
 
 	private final PrimitiveId lock;
 
+	private final boolean early;
+
 	/** A lost grant may stay with its thread, and must not keep the node in memory. */
 	private volatile @Nullable Acquisitions acquisitions;
 
@@ -52,12 +54,14 @@ final class LockGrant extends Hold {
 	/**
 	 * Creates a grant.
 	 * @param loss the recent loss of an earlier holder, or null
+	 * @param early whether others ask this node before they report the lock as held
 	 */
-	LockGrant(Acquisitions acquisitions, PrimitiveId lock, long token, @Nullable Loss loss) {
+	LockGrant(Acquisitions acquisitions, PrimitiveId lock, long token, @Nullable Loss loss, boolean early) {
 		super(LOCK, lock.name(), new Origin(acquisitions.fencing(), PrimitiveType.LOCK, lock.name(), token,
 				(loss != null) ? loss.token() : 0));
 		this.acquisitions = acquisitions;
 		this.lock = lock;
+		this.early = early;
 	}
 
 	/**
@@ -129,6 +133,12 @@ final class LockGrant extends Hold {
 		// A lost lock has nothing to wait for.
 		return (present.isHeld(this)) ? granted().whenWritten().thenCompose((_) -> present.unlock(this))
 				: present.unlock(this);
+	}
+
+	// A release that waits for writes would not be on its way when the holder is asked.
+	@Override
+	public boolean mayReturnEarly() {
+		return this.early && isHeld() && granted().whenWritten().isDone();
 	}
 
 	@Override

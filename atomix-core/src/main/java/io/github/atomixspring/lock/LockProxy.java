@@ -17,7 +17,6 @@
 package io.github.atomixspring.lock;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -82,18 +81,18 @@ final class LockProxy implements DistributedLock, Hold.Source {
 
 	@Override
 	public void lock() {
-		takeByHand(() -> this.acquisitions.waits().await(begin(true, 0)));
+		takeByHand(() -> this.acquisitions.waits().await(begin(Terms.UNLIMITED)));
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		checkInterrupt();
-		takeByHand(() -> this.acquisitions.waits().awaitInterruptibly(begin(true, 0)));
+		takeByHand(() -> this.acquisitions.waits().awaitInterruptibly(begin(Terms.UNLIMITED)));
 	}
 
 	@Override
 	public boolean tryLock() {
-		return takeByHand(() -> this.acquisitions.waits().await(begin(false, 0)));
+		return takeByHand(() -> this.acquisitions.waits().await(begin(Terms.IMMEDIATE)));
 	}
 
 	@Override
@@ -112,9 +111,9 @@ final class LockProxy implements DistributedLock, Hold.Source {
 	}
 
 	private boolean tryLock(Duration timeout, long lease) throws InterruptedException {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
+		Terms terms = Terms.within(timeout, lease);
 		checkInterrupt();
-		return takeByHand(() -> this.acquisitions.waits().awaitInterruptibly(begin(timeout, lease, false)));
+		return takeByHand(() -> this.acquisitions.waits().awaitInterruptibly(begin(terms)));
 	}
 
 	private <X extends Exception> boolean takeByHand(ScopedValue.CallableOp<Optional<LockGrant>, X> request) throws X {
@@ -137,23 +136,8 @@ final class LockProxy implements DistributedLock, Hold.Source {
 		}
 	}
 
-	/**
-	 * Starts an acquisition that waits for a limited time.
-	 * @param timeout how long to wait; zero or less means not to wait
-	 * @param lease the lease in milliseconds, or zero
-	 * @param strict whether it fails if the cluster does not answer in that time
-	 */
-	Wait<LockGrant> begin(Duration timeout, long lease, boolean strict) {
-		boolean wait = Durations.allowsWaiting(timeout);
-		Wait<LockGrant> acquisition = begin(wait, lease);
-		if (wait) {
-			this.acquisitions.waits().limitAcquisition(acquisition, timeout, strict);
-		}
-		return acquisition;
-	}
-
-	Wait<LockGrant> begin(boolean queue, long lease) {
-		return this.acquisitions.begin(this.id, queue, lease);
+	Wait<LockGrant> begin(Terms terms) {
+		return this.acquisitions.begin(this.id, terms);
 	}
 
 	/**
@@ -234,6 +218,15 @@ final class LockProxy implements DistributedLock, Hold.Source {
 	}
 
 	CompletableFuture<LockMessages.State> info() {
+		return read().thenCompose((state) -> (state.early() == null) ? CompletableFuture.completedFuture(state)
+				: isKept().thenCompose((kept) -> (kept) ? CompletableFuture.completedFuture(state) : read()));
+	}
+
+	CompletableFuture<Boolean> isKept() {
+		return this.acquisitions.mailbox().start(() -> this.acquisitions.isKept(this.id));
+	}
+
+	private CompletableFuture<LockMessages.State> read() {
 		return inTurn((session) -> session.query(new LockMessages.Info(this.id), ReadConsistency.LINEARIZABLE))
 			.thenApply(LockMessages.State.class::cast);
 	}

@@ -74,7 +74,8 @@ class AcquisitionsTests {
 		assertThat(grant.token()).isEqualTo(state().token());
 		assertThat(this.node.holds(grant)).isTrue();
 		assertThat(this.node.isIdle()).isFalse();
-		assertThat(this.other.acquisitions.begin(LOCK, false, 0).outcome()).isCompletedWithValue(Optional.empty());
+		assertThat(this.other.acquisitions.begin(LOCK, new Terms(Duration.ZERO, 0, false, false)).outcome())
+			.isCompletedWithValue(Optional.empty());
 		assertThat(this.node.acquisitions.unlock(grant)).isCompleted();
 		assertThat(this.node.holds(grant)).isFalse();
 		assertThat(this.node.isIdle()).isTrue();
@@ -95,7 +96,7 @@ class AcquisitionsTests {
 	@Test
 	void revokedGrantIsLostAndWaiterQueuesAgainWhenTheLockIsDestroyed() {
 		LockGrant grant = this.node.lock(0);
-		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, true, 0);
+		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, new Terms(null, 0, false, false));
 		assertThat(this.other.isIdle()).isFalse();
 		this.operator.submit(new Command.Destroy(LOCK));
 		this.node.assertLost(grant);
@@ -107,7 +108,7 @@ class AcquisitionsTests {
 	@Test
 	void leaseEndsHereBeforeItEndsOnTheCluster() {
 		this.node.session.unlink();
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, LEASE, false, false));
 		advance(1000);
 		this.node.session.link();
 		advance(2799);
@@ -163,7 +164,7 @@ class AcquisitionsTests {
 	@Test
 	void leaseOfAWaiterCountsFromTheLastQuestionThatFoundItWaiting() {
 		LockGrant previous = this.other.lock(0);
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, LEASE, false, false));
 		advance(2500);
 		this.other.acquisitions.unlock(previous);
 		advance(3299);
@@ -175,7 +176,7 @@ class AcquisitionsTests {
 	@Test
 	void acquisitionHasOneTimerAtATimeAndLeavesNone() {
 		LockGrant previous = this.other.lock(0);
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, LEASE, false, false));
 		this.node.session.resync();
 		assertThat(this.node.timers).hasSize(1);
 		this.other.acquisitions.unlock(previous);
@@ -211,7 +212,7 @@ class AcquisitionsTests {
 	@Test
 	void missedEventsAreMadeUpFor() {
 		LockGrant grant = this.node.lock(0);
-		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, true, 0);
+		Wait<LockGrant> wait = this.other.acquisitions.begin(LOCK, new Terms(null, 0, false, false));
 		this.node.session.resync();
 		assertThat(this.node.holds(grant)).isTrue();
 		this.node.session.dropEvents();
@@ -235,7 +236,7 @@ class AcquisitionsTests {
 	@Test
 	void endOfTheSessionLosesTheGrantAndTheWaiterGetsOneInTheNext() {
 		LockGrant grant = this.node.lock(0);
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, 0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, 0, false, false));
 		this.node.session.expire();
 		this.node.session.connect();
 		this.node.assertLost(grant);
@@ -257,7 +258,7 @@ class AcquisitionsTests {
 	@Test
 	void closeGivesUpGrantsAndWaits() {
 		this.node.lock(0);
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, 0);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, 0, false, false));
 		this.node.mailbox.execute(() -> this.node.acquisitions.close(() -> new PrimitiveClosedException("Closed")));
 		assertThat(failureOf(wait.outcome())).isInstanceOf(PrimitiveClosedException.class);
 		assertThat(state().held()).isFalse();
@@ -267,7 +268,7 @@ class AcquisitionsTests {
 	// The question of the waiter leaves once the test restores its link.
 	private LockGrant grantAheadOfAQuestion() {
 		LockGrant previous = this.other.lock(0);
-		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, true, LEASE);
+		Wait<LockGrant> wait = this.node.acquisitions.begin(LOCK, new Terms(null, LEASE, false, false));
 		this.node.session.unlink();
 		advance(LEASE / 4);
 		this.other.acquisitions.unlock(previous);
@@ -336,7 +337,7 @@ class AcquisitionsTests {
 		}
 
 		LockGrant lock(long lease) {
-			return grantOf(this.acquisitions.begin(LOCK, true, lease));
+			return grantOf(this.acquisitions.begin(LOCK, new Terms(null, lease, false, false)));
 		}
 
 		boolean isIdle() {

@@ -68,6 +68,8 @@ public abstract class Hold {
 
 	private volatile boolean takenByHand;
 
+	private volatile boolean committed;
+
 	/** Only used by the thread that has acquired a lock. */
 	private @Nullable BooleanSupplier refresh;
 
@@ -231,6 +233,30 @@ public abstract class Hold {
 	 */
 	protected CompletableFuture<Void> release() {
 		return CompletableFuture.completedFuture(null);
+	}
+
+	/**
+	 * Returns whether nobody would notice if the holder went on without waiting for its
+	 * release.
+	 */
+	public boolean mayReturnEarly() {
+		return false;
+	}
+
+	/**
+	 * Notes the end of a transaction under this hold.
+	 * @param fenced whether it has committed with its row of the fence table
+	 */
+	public final void transactionEnded(boolean fenced) {
+		this.committed = fenced;
+	}
+
+	/**
+	 * Returns whether the last transaction has committed with its row, so that a loss
+	 * since then does the work no harm.
+	 */
+	public final boolean hasCommitted() {
+		return this.committed;
 	}
 
 	/**

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  * A command on a primitive. Its answer is a {@link Result}. Durations are milliseconds of
  * replicated time; zero means none.
  */
-public sealed interface Command extends Operation permits KeyTypeMessages.Note, Command.Create, Command.Limit,
-		Command.Destroy, Command.Listen, Command.Unlisten, LockMessages.Acquire, LockMessages.AcquireNext,
-		LockMessages.AcquireAll, LockMessages.Release, LockMessages.ForceRelease, ElectionMessages.Campaign,
+public sealed interface Command extends Operation
+		permits KeyTypeMessages.Note, Command.Create, Command.Limit, Command.Destroy, Command.Listen, Command.Unlisten,
+		LockMessages.Acquire, LockMessages.AcquireNext, LockMessages.AcquireAll, LockMessages.Release,
+		LockMessages.ForceRelease, LockMessages.AskHolder, LockMessages.AnswerAsker, ElectionMessages.Campaign,
 		ElectionMessages.Resign, ElectionMessages.Anoint, ElectionMessages.Promote, ElectionMessages.Evict,
 		MapMessages.Update, MapMessages.PutAll, MapMessages.Clear, ValueMessages.Update, CacheMessages.Write,
 		TopicMessages.Will, LongMessages.Add, LongMessages.Set, LongMessages.CompareAndSet, SemaphoreMessages.Acquire,

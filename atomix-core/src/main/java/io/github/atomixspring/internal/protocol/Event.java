@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * An event of a primitive, for the sessions that listen to it or are concerned by it.
  */
 public sealed interface Event permits Event.Resync, Event.Destroyed, Event.EntryChanged, LockMessages.Granted,
-		LockMessages.Lost, ElectionMessages.Changed, ElectionMessages.Delta, LongMessages.Changed,
-		SemaphoreMessages.Granted, ReceiptMessages.Ended, TopicMessages.Published, DeliveryMessages.Assigned,
-		BusMessages.Replied, LatchMessages.Opened, BarrierMessages.Ended, QueueMessages.Granted, QueueMessages.Ready,
-		GroupMessages.Changed, GroupMessages.Delivered, GroupMessages.Completed {
+		LockMessages.HolderAsked, LockMessages.HolderAnswered, LockMessages.Lost, ElectionMessages.Changed,
+		ElectionMessages.Delta, LongMessages.Changed, SemaphoreMessages.Granted, ReceiptMessages.Ended,
+		TopicMessages.Published, DeliveryMessages.Assigned, BusMessages.Replied, LatchMessages.Opened,
+		BarrierMessages.Ended, QueueMessages.Granted, QueueMessages.Ready, GroupMessages.Changed,
+		GroupMessages.Delivered, GroupMessages.Completed {
 
 	/**
 	 * Returns the primitive the event is from, or null if it concerns the whole session.

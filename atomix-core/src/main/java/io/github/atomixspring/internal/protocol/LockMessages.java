@@ -38,9 +38,17 @@ public final class LockMessages {
 	 * @param acquisition the number of the acquisition, unique in the session
 	 * @param queue whether to wait if the lock is held
 	 * @param lease the longest time the lock is held, from the grant; zero for no limit
+	 * @param early is present if the caller would like to return before its release has
+	 * arrived
 	 */
 	@Kind(5)
-	public record Acquire(PrimitiveId target, long acquisition, boolean queue, long lease) implements Command {
+	public record Acquire(PrimitiveId target, long acquisition, boolean queue, long lease,
+			@OmitIfNull @Nullable Early early) implements Command {
+
+		public Acquire(PrimitiveId target, long acquisition, boolean queue, long lease) {
+			this(target, acquisition, queue, lease, null);
+		}
+
 		public Acquire {
 			RequiredFields.check(target);
 		}
@@ -57,10 +65,17 @@ public final class LockMessages {
 	 * @param lease the longest time the lock is held, from the grant; zero for no limit
 	 * @param previous the other lock
 	 * @param previousAcquisition the number of the acquisition that must hold it
+	 * @param early as in {@link Acquire}
 	 */
 	@Kind(333)
 	public record AcquireNext(PrimitiveId target, long acquisition, long lease, PrimitiveId previous,
-			long previousAcquisition) implements Command {
+			long previousAcquisition, @OmitIfNull @Nullable Early early) implements Command {
+
+		public AcquireNext(PrimitiveId target, long acquisition, long lease, PrimitiveId previous,
+				long previousAcquisition) {
+			this(target, acquisition, lease, previous, previousAcquisition, null);
+		}
+
 		public AcquireNext {
 			RequiredFields.check(target, previous);
 		}
@@ -78,14 +93,20 @@ public final class LockMessages {
 	 * @param target the first lock, by which the command is routed
 	 * @param parts the locks, including the first
 	 * @param lease the longest time each is held, from the grant; zero for no limit
+	 * @param early as in {@link Acquire}
 	 */
 	@Kind(350)
-	public record AcquireAll(PrimitiveId target, List<Part> parts, long lease) implements Command {
+	public record AcquireAll(PrimitiveId target, List<Part> parts, long lease,
+			@OmitIfNull @Nullable Early early) implements Command {
 
 		/**
 		 * The greatest number of locks.
 		 */
 		public static final int MAX_PARTS = 1_000;
+
+		public AcquireAll(PrimitiveId target, List<Part> parts, long lease) {
+			this(target, parts, lease, null);
+		}
 
 		public AcquireAll {
 			RequiredFields.check(target);
@@ -107,7 +128,7 @@ public final class LockMessages {
 		 */
 		public List<Acquire> singly() {
 			return this.parts.stream()
-				.map((part) -> new Acquire(part.lock(), part.acquisition(), false, this.lease))
+				.map((part) -> new Acquire(part.lock(), part.acquisition(), false, this.lease, this.early))
 				.toList();
 		}
 
@@ -130,9 +151,16 @@ public final class LockMessages {
 	 *
 	 * @param grants the grants in the order of the locks, or none
 	 * @param taken the first lock that was not free, or null if all were granted
+	 * @param early is present if the holder of that lock may have returned early
 	 */
 	@Kind(351)
-	public record Tokens(List<Reply> grants, @Nullable PrimitiveId taken) implements Result {
+	public record Tokens(List<Reply> grants, @Nullable PrimitiveId taken,
+			@OmitIfNull @Nullable Early early) implements Result {
+
+		public Tokens(List<Reply> grants, @Nullable PrimitiveId taken) {
+			this(grants, taken, null);
+		}
+
 		public Tokens {
 			grants = List.copyOf(grants);
 		}
@@ -176,6 +204,79 @@ public final class LockMessages {
 	}
 
 	/**
+	 * Has the holder asked whether its release is on its way. Answers
+	 * {@link Result.Flag}: whether there is a holder that may have returned early.
+	 *
+	 * @param target the lock
+	 * @param question tells the questions of a session about this lock apart
+	 */
+	@Kind(367)
+	public record AskHolder(PrimitiveId target, long question) implements Command, Releasing {
+
+		public AskHolder {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.EARLY_RETURNS;
+		}
+
+	}
+
+	/**
+	 * Somebody has asked the holder of a lock.
+	 *
+	 * @param source the lock
+	 * @param acquisition the number of the acquisition that holds it
+	 * @param asker the session that has asked
+	 */
+	@Kind(368)
+	public record HolderAsked(PrimitiveId source, long acquisition, long asker, long question) implements Event {
+
+		public HolderAsked {
+			RequiredFields.check(source);
+		}
+
+	}
+
+	/**
+	 * Answers a {@link HolderAsked}. The commands of a session keep their order, so a
+	 * release that was on its way has arrived before this one.
+	 *
+	 * @param target the lock
+	 */
+	@Kind(369)
+	public record AnswerAsker(PrimitiveId target, long acquisition, long asker,
+			long question) implements Command, Releasing {
+
+		public AnswerAsker {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.EARLY_RETURNS;
+		}
+
+	}
+
+	/**
+	 * The holder has answered an {@link AskHolder}.
+	 *
+	 * @param source the lock
+	 * @param held whether it still has the lock
+	 */
+	@Kind(370)
+	public record HolderAnswered(PrimitiveId source, long question, boolean held) implements Event {
+
+		public HolderAnswered {
+			RequiredFields.check(source);
+		}
+
+	}
+
+	/**
 	 * Reads who holds a lock. Answers {@link State}.
 	 *
 	 * @param target the lock
@@ -195,13 +296,14 @@ public final class LockMessages {
 	 * @param acquisition the number of the acquisition
 	 * @param token the fencing token
 	 * @param loss as in {@link Reply}
+	 * @param early as in {@link Reply}
 	 */
 	@Kind(3)
-	public record Granted(PrimitiveId source, long acquisition, long token,
-			@OmitIfNull @Nullable Loss loss) implements Event {
+	public record Granted(PrimitiveId source, long acquisition, long token, @OmitIfNull @Nullable Loss loss,
+			@OmitIfNull @Nullable Early early) implements Event {
 
 		public Granted(PrimitiveId source, long acquisition, long token) {
-			this(source, acquisition, token, null);
+			this(source, acquisition, token, null, null);
 		}
 
 		public Granted {
@@ -231,9 +333,12 @@ public final class LockMessages {
 	 * @param status one of the constants
 	 * @param token the fencing token if granted, else zero
 	 * @param loss is present if a holder may have lost this lock a short time ago
+	 * @param early is present if the holder, which may be this acquisition, may return
+	 * before its release has arrived
 	 */
 	@Kind(8)
-	public record Reply(int status, long token, @OmitIfNull @Nullable Loss loss) implements Result {
+	public record Reply(int status, long token, @OmitIfNull @Nullable Loss loss,
+			@OmitIfNull @Nullable Early early) implements Result {
 
 		/**
 		 * The lock is held by another and the acquisition does not wait.
@@ -251,7 +356,7 @@ public final class LockMessages {
 		public static final int QUEUED = 2;
 
 		public Reply(int status, long token) {
-			this(status, token, null);
+			this(status, token, null, null);
 		}
 
 	}
@@ -262,6 +367,12 @@ public final class LockMessages {
 	 * @param token at least the token of that holder
 	 */
 	public record Loss(long token) {
+	}
+
+	/**
+	 * Marks a holder that may return before its release has arrived.
+	 */
+	public record Early() {
 	}
 
 	/**
@@ -296,10 +407,15 @@ public final class LockMessages {
 	 * @param session the holder's session
 	 * @param token the fencing token
 	 * @param queueLength the number of waiters
+	 * @param early as in {@link Reply}
 	 */
 	@Kind(10)
-	public record State(boolean held, @Nullable String node, long session, long token,
-			int queueLength) implements Result {
+	public record State(boolean held, @Nullable String node, long session, long token, int queueLength,
+			@OmitIfNull @Nullable Early early) implements Result {
+
+		public State(boolean held, @Nullable String node, long session, long token, int queueLength) {
+			this(held, node, session, token, queueLength, null);
+		}
 
 	}
 

@@ -143,6 +143,13 @@ interface Context {
 	int revision(long session);
 
 	/**
+	 * Returns whether every session asks a holder before it reports a lock as held.
+	 */
+	boolean allAskHolders();
+
+	boolean isOpen(long session);
+
+	/**
 	 * Returns whether a session has not been heard for more than half of its timeout. It
 	 * has then missed a keep-alive, and its node is probably dead.
 	 */

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LockMessages.Early;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -60,6 +61,12 @@ final class LockService extends Service {
 	 */
 	private @Nullable GrantTime grantTime;
 
+	/** Whether a request since the lock was last free would like to return early. */
+	private boolean earlyWanted;
+
+	/** Whether the holder may return before its release has arrived. */
+	private boolean early;
+
 	LockService(PrimitiveId id) {
 		super(id);
 	}
@@ -67,11 +74,13 @@ final class LockService extends Service {
 	@Override
 	Result apply(Command command, long session, Context context) {
 		return switch (command) {
-			case LockMessages.Acquire acquire ->
-				acquire(new Request(session, acquire.acquisition()), acquire.queue(), acquire.lease(), context);
+			case LockMessages.Acquire acquire -> acquire(new Request(session, acquire.acquisition()), acquire.queue(),
+					acquire.lease(), acquire.early(), context);
 			case LockMessages.Release release ->
 				release(new Request(session, release.acquisition()), release.loss() != null, context);
 			case LockMessages.ForceRelease force -> new Result.Flag(evict(Bytes.of(force.token()), context));
+			case LockMessages.AskHolder ask -> new Result.Flag(askHolder(session, ask.question(), context));
+			case LockMessages.AnswerAsker answer -> answerAsker(answer, session, context);
 			default -> unsupported(command);
 		};
 	}
@@ -84,7 +93,7 @@ final class LockService extends Service {
 		Request request = new Request(session, next.acquisition());
 		boolean follows = previous instanceof LockService lock
 				&& lock.isHeldBy(new Request(session, next.previousAcquisition()));
-		return (follows || isHeldBy(request)) ? acquire(request, false, next.lease(), context)
+		return (follows || isHeldBy(request)) ? acquire(request, false, next.lease(), next.early(), context)
 				: new LockMessages.Reply(LockMessages.Reply.REFUSED, 0);
 	}
 
@@ -110,17 +119,37 @@ final class LockService extends Service {
 					&& !lock.isHeldBy(new Request(session, part.acquisition()))) {
 				// This grants nothing, but records that the caller has seen the holder.
 				perform.apply(part);
-				return new LockMessages.Tokens(List.of(), part.target());
+				return new LockMessages.Tokens(List.of(), part.target(), lock.early());
 			}
 		}
 		return new LockMessages.Tokens(parts.stream().map(perform).map(LockMessages.Reply.class::cast).toList(), null);
+	}
+
+	private boolean askHolder(long asker, long question, Context context) {
+		if (this.holder != null && this.early) {
+			Request request = this.holder.request;
+			context.send(request.session(), new LockMessages.HolderAsked(id(), request.number(), asker, question));
+		}
+		return this.early;
+	}
+
+	private Result answerAsker(LockMessages.AnswerAsker answer, long session, Context context) {
+		if (context.isOpen(answer.asker())) {
+			context.send(answer.asker(), new LockMessages.HolderAnswered(id(), answer.question(),
+					isHeldBy(new Request(session, answer.acquisition()))));
+		}
+		return new Result.Done();
+	}
+
+	private @Nullable Early early() {
+		return (this.early) ? new Early() : null;
 	}
 
 	private boolean isHeldBy(Request request) {
 		return this.holder != null && this.holder.request.equals(request);
 	}
 
-	private Result acquire(Request request, boolean queue, long lease, Context context) {
+	private Result acquire(Request request, boolean queue, long lease, @Nullable Early wantsEarly, Context context) {
 		if (lease < 0) {
 			return ErrorCode.ILLEGAL.failure("The lease must not be negative");
 		}
@@ -128,23 +157,29 @@ final class LockService extends Service {
 			return granted(this.holder, context);
 		}
 		if (this.waiters.contains(request)) {
-			return new LockMessages.Reply(LockMessages.Reply.QUEUED, 0);
+			return notGranted(LockMessages.Reply.QUEUED);
 		}
+		this.earlyWanted |= wantsEarly != null && context.level() >= FeatureLevel.EARLY_RETURNS;
 		if (this.holder == null) {
 			return granted(grant(request, lease, context), context);
 		}
 		if (!queue) {
-			return new LockMessages.Reply(LockMessages.Reply.REFUSED, 0);
+			return notGranted(LockMessages.Reply.REFUSED);
 		}
 		if (this.waiters.isFull()) {
 			return ErrorCode.LIMIT.failure("The lock '" + id().name() + "' has " + Waiters.LIMIT + " waiters");
 		}
 		this.waiters.add(request, lease);
-		return new LockMessages.Reply(LockMessages.Reply.QUEUED, 0);
+		return notGranted(LockMessages.Reply.QUEUED);
+	}
+
+	private Result notGranted(int status) {
+		return new LockMessages.Reply(status, 0, null, early());
 	}
 
 	private Result granted(Holder granted, Context context) {
-		return new LockMessages.Reply(LockMessages.Reply.GRANTED, granted.token, context.lostLocks().find(id()));
+		return new LockMessages.Reply(LockMessages.Reply.GRANTED, granted.token, context.lostLocks().find(id()),
+				early());
 	}
 
 	private Result release(Request request, boolean lost, Context context) {
@@ -168,6 +203,7 @@ final class LockService extends Service {
 		Holder granted = new Holder(request, context.nextNumber(), lease, deadline(lease, context));
 		this.grantTime = (context.level() >= FeatureLevel.LOCK_AGES) ? new GrantTime(context.time()) : null;
 		this.holder = granted;
+		this.early = this.earlyWanted && context.allAskHolders();
 		startTimer(Bytes.of(granted.token), granted.deadline, context);
 		return granted;
 	}
@@ -185,13 +221,15 @@ final class LockService extends Service {
 		}
 		this.holder = null;
 		this.grantTime = null;
+		this.early = false;
 		Map.Entry<Request, Long> next = this.waiters.first();
+		this.earlyWanted &= next != null;
 		if (next != null) {
 			Request request = next.getKey();
 			this.waiters.remove(request);
 			Holder granted = grant(request, next.getValue(), context);
-			context.send(request.session(),
-					new LockMessages.Granted(id(), request.number(), granted.token, context.lostLocks().find(id())));
+			context.send(request.session(), new LockMessages.Granted(id(), request.number(), granted.token,
+					context.lostLocks().find(id()), early()));
 		}
 	}
 
@@ -270,7 +308,8 @@ final class LockService extends Service {
 			return new LockMessages.State(false, null, 0, 0, 0);
 		}
 		long session = this.holder.request.session();
-		return new LockMessages.State(true, context.node(session), session, this.holder.token, this.waiters.size());
+		return new LockMessages.State(true, context.node(session), session, this.holder.token, this.waiters.size(),
+				early());
 	}
 
 	@Override
@@ -308,8 +347,13 @@ final class LockService extends Service {
 		List<Claim> waiting = new ArrayList<>(this.waiters.size());
 		this.waiters
 			.forEach((request, lease) -> waiting.add(new Claim(request.session(), request.number(), 0, lease, 0)));
-		Part claims = new Part(held, waiting);
-		List<SnapshotPart> parts = (this.grantTime != null) ? List.of(claims, this.grantTime) : List.of(claims);
+		List<SnapshotPart> parts = new ArrayList<>(List.of(new Part(held, waiting)));
+		if (this.grantTime != null) {
+			parts.add(this.grantTime);
+		}
+		if (this.earlyWanted) {
+			parts.add(new EarlyReturn(this.early));
+		}
 		return parts.iterator();
 	}
 
@@ -317,6 +361,11 @@ final class LockService extends Service {
 	void restore(SnapshotPart part, Context context) {
 		if (part instanceof GrantTime time) {
 			this.grantTime = time;
+			return;
+		}
+		if (part instanceof EarlyReturn(boolean granted)) {
+			this.earlyWanted = true;
+			this.early = granted;
 			return;
 		}
 		Part lock = (Part) part;
@@ -357,6 +406,15 @@ final class LockService extends Service {
 	 */
 	@Kind(191)
 	record GrantTime(long time) implements SnapshotPart {
+	}
+
+	/**
+	 * That a request would like to return early.
+	 *
+	 * @param granted whether the holder may
+	 */
+	@Kind(371)
+	record EarlyReturn(boolean granted) implements SnapshotPart {
 	}
 
 	/**

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ final class SessionTable {
 	private final TreeSet<Timer> timers;
 
 	private final SessionTotals totals = new SessionTotals();
+
+	private int earlierRevisions;
 
 	private long lastId;
 
@@ -78,6 +81,7 @@ final class SessionTable {
 	 */
 	void add(SessionRecord session) {
 		session.countIn(this.totals);
+		this.earlierRevisions += weightAsEarlier(session);
 		this.sessions.put(session.id(), session);
 		this.tokens.put(session.token(), session.id());
 		this.timers.add(Timer.ofSession(session.id(), session.deadline()));
@@ -110,6 +114,7 @@ final class SessionTable {
 		if (session != null) {
 			// Moving it to totals that nobody reads subtracts its bytes from ours.
 			session.countIn(new SessionTotals());
+			this.earlierRevisions -= weightAsEarlier(session);
 			this.tokens.remove(session.token());
 			this.timers.remove(Timer.ofSession(id, session.deadline()));
 		}
@@ -118,6 +123,17 @@ final class SessionTable {
 
 	@Nullable SessionRecord get(long id) {
 		return this.sessions.get(id);
+	}
+
+	/**
+	 * Returns whether all sessions have {@link Revision#ASKS_HOLDERS}.
+	 */
+	boolean allAskHolders() {
+		return this.earlierRevisions == 0;
+	}
+
+	private static int weightAsEarlier(SessionRecord session) {
+		return (Revision.ofToken(session.token()) < Revision.ASKS_HOLDERS) ? 1 : 0;
 	}
 
 	boolean hasToken(String token) {

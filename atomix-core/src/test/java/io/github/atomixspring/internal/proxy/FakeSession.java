@@ -289,6 +289,10 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 		return this.submitted;
 	}
 
+	public void forgetSubmitted() {
+		this.submitted.clear();
+	}
+
 	/**
 	 * Returns the commands of a type submitted so far.
 	 * @param <C> the type

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.OpenTransaction;
+import io.github.atomixspring.internal.spring.work.OpenTransaction.Outcome;
 import io.github.atomixspring.internal.spring.work.OpenTransaction.Part;
 import io.github.atomixspring.internal.spring.work.OpenTransaction.Stage;
 import io.github.atomixspring.primitive.AtomixException;
@@ -319,6 +320,12 @@ final class FencedTransaction implements Part {
 			}
 		});
 		this.enclosing.forEach(StaleTokenException::requireHeld);
+	}
+
+	@Override
+	public void ended(Outcome outcome) {
+		this.enclosing
+			.forEach((fence) -> fence.transactionEnded(outcome == Outcome.COMMITTED && this.rows.contains(row(fence))));
 	}
 
 	/**

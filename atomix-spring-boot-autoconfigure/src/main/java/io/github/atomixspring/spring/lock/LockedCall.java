@@ -50,6 +50,9 @@ final class LockedCall {
 	/** Lets the cluster get all releases at once. */
 	private final KeptLocks kept = new KeptLocks();
 
+	/** Whether the work is one transaction of the method, which may write. */
+	private boolean ownTransaction;
+
 	/**
 	 * Creates a call.
 	 * @param transaction the transaction of the caller, if the method takes part in one
@@ -66,6 +69,7 @@ final class LockedCall {
 	 * @throws Throwable what the caller gets
 	 */
 	@Nullable Object invoke(MethodInvocation invocation, List<String> names) throws Throwable {
+		this.ownTransaction = this.transaction == null && this.method.beginsTransaction().test(invocation);
 		Object result;
 		try {
 			result = acquireAndProceed(invocation, names);
@@ -126,7 +130,7 @@ final class LockedCall {
 	private String acquire(List<DistributedLock> wanted, Duration maxWait) throws InterruptedException {
 		DistributedLock first = wanted.getFirst();
 		try {
-			return (LockChain.canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, this::keep)
+			return (LockChain.canReenter(first)) ? this.method.tryLock(List.of(first), maxWait, false, this::keep)
 					: awaitLocks(wanted, maxWait);
 		}
 		catch (InterruptedException ex) {
@@ -144,7 +148,7 @@ final class LockedCall {
 		if (wait == null) {
 			return wanted.getFirst().name();
 		}
-		return this.method.tryLock(wanted, wait, (lock) -> {
+		return this.method.tryLock(wanted, wait, this.ownTransaction, (lock) -> {
 			((lock != wanted.getFirst()) ? join(lock) : first).hold();
 			keep(lock);
 		});
@@ -174,7 +178,12 @@ final class LockedCall {
 				KeptLocks.lossOf(lock.name(), ex).ifPresent(losses);
 			}
 		}
-		this.kept.release(losses);
+		if (this.ownTransaction) {
+			this.kept.releaseAfterCommit(losses);
+		}
+		else {
+			this.kept.release(losses);
+		}
 		this.waiters.forEach(Waiter::close);
 	}
 

@@ -157,12 +157,16 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	/**
 	 * Acquires the first lock for the calling thread, and the next ones that are free.
+	 * @param early whether the caller would like to return before its releases arrive
 	 * @param acquired is told of each
 	 * @return the name of the lock that was not free, if none was acquired
 	 */
-	String tryLock(List<DistributedLock> locks, Duration wait, Consumer<DistributedLock> acquired)
+	String tryLock(List<DistributedLock> locks, Duration wait, boolean early, Consumer<DistributedLock> acquired)
 			throws InterruptedException {
 		LockChain chain = chain(locks, wait);
+		if (early) {
+			chain.wantEarlyReturn();
+		}
 		chain.tryLock(acquired);
 		return chain.taken();
 	}

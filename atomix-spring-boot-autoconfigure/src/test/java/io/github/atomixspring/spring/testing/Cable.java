@@ -41,6 +41,9 @@ public final class Cable implements AutoCloseable {
 
 	private volatile boolean frozen;
 
+	private volatile Runnable beforeRequest = () -> {
+	};
+
 	/**
 	 * Creates a cable.
 	 * @param target the port of the member
@@ -87,6 +90,13 @@ public final class Cable implements AutoCloseable {
 	}
 
 	/**
+	 * Holds up what the node sends, for as long as a step takes.
+	 */
+	public void delayRequests(Runnable step) {
+		this.beforeRequest = step;
+	}
+
+	/**
 	 * Lets connections through again.
 	 */
 	public void mend() {
@@ -110,6 +120,8 @@ public final class Cable implements AutoCloseable {
 				}
 				Socket far = new Socket(InetAddress.getLoopbackAddress(), this.target);
 				this.sockets.add(far);
+				near.setTcpNoDelay(true);
+				far.setTcpNoDelay(true);
 				start(() -> pump(near, far));
 				start(() -> pump(far, near));
 				if (this.cut) {
@@ -128,6 +140,9 @@ public final class Cable implements AutoCloseable {
 			byte[] buffer = new byte[8192];
 			for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream()
 				.read(buffer)) {
+				if (from.getLocalPort() == port()) {
+					this.beforeRequest.run();
+				}
 				// A server may answer the end of its socket before the other is closed.
 				if (!this.frozen && !this.cut && !this.silent.contains(from)) {
 					to.getOutputStream().write(buffer, 0, length);

@@ -61,7 +61,27 @@ public final class KeptLocks implements Part {
 	 * @param failures is told of each lock that was lost before
 	 */
 	public void release(Consumer<RuntimeException> failures) {
-		for (CompletableFuture<Void> release : beginRelease()) {
+		await(beginRelease(), failures);
+	}
+
+	/**
+	 * Does the same for work that has ended with its own transaction. If that has
+	 * committed under the fences, the answer of the cluster could change nothing.
+	 */
+	public void releaseAfterCommit(Consumer<RuntimeException> failures) {
+		boolean early = mayReturnEarly();
+		List<CompletableFuture<Void>> releases = beginRelease();
+		if (!early) {
+			await(releases, failures);
+		}
+	}
+
+	private synchronized boolean mayReturnEarly() {
+		return this.locks.stream().allMatch((lock) -> lock.hasCommitted() && lock.mayReturnEarly());
+	}
+
+	private static void await(List<CompletableFuture<Void>> releases, Consumer<RuntimeException> failures) {
+		for (CompletableFuture<Void> release : releases) {
 			try {
 				Waits.uninterruptibly(release);
 			}
