@@ -17,7 +17,9 @@
 /**
  * The one set of rules for the application's code while it runs under a lock, a
  * leadership, the run of a job or a task. Start with
- * {@link io.github.atomixspring.internal.spring.work.WorkScope}.
+ * {@link io.github.atomixspring.internal.spring.work.WorkScope}. Whatever follows a
+ * thread's transaction attaches to its
+ * {@link io.github.atomixspring.internal.spring.work.OpenTransaction}.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.work;
