@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LockMessages.Early;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Mailbox;
@@ -152,33 +153,27 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 		if (!(terms.timeout() instanceof Duration timeout) || timeout.compareTo(HolderQuestions.ANSWER_TIME) >= 0) {
 			return answer;
 		}
-		return answer.thenCompose(
-				(result) -> (((LockMessages.Reply) result).early() == null || has(result, LockMessages.Reply.GRANTED))
-						? answer
-						: after(timeout,
-								() -> this.waits.isWanted(number) ? isKept(lock)
-										: CompletableFuture.completedFuture(true))
-							.thenCompose((kept) -> this.mailbox
-								.start(() -> (kept || terms.waits() || !this.waits.isWanted(number)) ? answer
-										: ask(number, command, terms.lease()))));
-	}
-
-	private <T> CompletableFuture<T> after(Duration delay, Supplier<CompletableFuture<T>> step) {
-		if (!delay.isPositive()) {
-			return this.mailbox.start(step);
-		}
-		CompletableFuture<Void> due = new CompletableFuture<>();
-		this.mailbox.schedule(delay, () -> due.complete(null));
-		return due.thenCompose((_) -> step.get());
+		return answer.thenCompose((result) -> {
+			if (has(result, LockMessages.Reply.GRANTED)
+					|| !(((LockMessages.Reply) result).early() instanceof Early holder)) {
+				return answer;
+			}
+			if (terms.waits()) {
+				this.mailbox.execute(() -> this.waits.giveLastChance(number, () -> isKept(lock, holder)));
+				return answer;
+			}
+			return isKept(lock, holder).thenCompose((kept) -> this.mailbox
+				.start(() -> (kept || !this.waits.isWanted(number)) ? answer : ask(number, command, terms.lease())));
+		});
 	}
 
 	/**
 	 * Returns whether the holder of a lock confirms that it has no release on its way.
-	 * Called in the mailbox.
 	 */
-	CompletableFuture<Boolean> isKept(PrimitiveId lock) {
-		boolean own = this.held.values().stream().anyMatch((grant) -> grant.lock().equals(lock) && isHeld(grant));
-		return (own) ? CompletableFuture.completedFuture(true) : this.questions.isKept(lock);
+	CompletableFuture<Boolean> isKept(PrimitiveId lock, Early holder) {
+		return this.mailbox
+			.start(() -> (this.held.values().stream().anyMatch((own) -> own.token() == holder.token() && isHeld(own)))
+					? CompletableFuture.completedFuture(true) : this.questions.isKept(lock, holder));
 	}
 
 	private void answerAsker(LockMessages.HolderAsked asked) {

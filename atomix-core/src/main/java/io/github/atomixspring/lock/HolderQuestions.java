@@ -18,12 +18,11 @@ package io.github.atomixspring.lock;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LockMessages.Early;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Mailbox;
@@ -41,10 +40,10 @@ final class HolderQuestions {
 	 * How long a holder has for its answer. A frozen one must not hold up a caller that
 	 * does not want to wait.
 	 */
-	static final Duration ANSWER_TIME = Duration.ofMillis(500);
+	static final Duration ANSWER_TIME = Duration.ofSeconds(1);
 
 	/** For how long a holder that has not answered is not awaited again. */
-	private static final Duration SILENCE = Duration.ofSeconds(2);
+	private static final Duration SILENCE = Duration.ofSeconds(10);
 
 	private final PrimitiveSession session;
 
@@ -52,7 +51,7 @@ final class HolderQuestions {
 
 	private final Map<Long, CompletableFuture<Boolean>> open = new HashMap<>();
 
-	private final Set<PrimitiveId> silent = new HashSet<>();
+	private final Map<PrimitiveId, Early> silent = new HashMap<>();
 
 	private long nextNumber;
 
@@ -66,17 +65,18 @@ final class HolderQuestions {
 	 * @return whether it has confirmed that it keeps the lock. If not, the caller looks
 	 * once more. A holder that it finds then has got the lock during its call
 	 */
-	CompletableFuture<Boolean> isKept(PrimitiveId lock) {
+	CompletableFuture<Boolean> isKept(PrimitiveId lock, Early holder) {
 		CompletableFuture<Boolean> answer = new CompletableFuture<>();
-		if (this.silent.contains(lock)) {
+		if (holder.equals(this.silent.get(lock))) {
 			answer.complete(false);
 			return answer;
 		}
 		long number = this.nextNumber++;
 		this.open.put(number, answer);
 		Registration timer = this.mailbox.schedule(ANSWER_TIME, () -> {
-			if (settle(number, false) && this.silent.add(lock)) {
-				this.mailbox.schedule(SILENCE, () -> this.silent.remove(lock));
+			if (settle(number, false)) {
+				this.silent.put(lock, holder);
+				this.mailbox.schedule(SILENCE, () -> this.silent.remove(lock, holder));
 			}
 		});
 		answer.thenRun(timer::close);

@@ -17,6 +17,7 @@
 package io.github.atomixspring.lock;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +99,8 @@ final class JointRequest {
 		return outcome.thenCompose((tokens) -> unasked.stream()
 			.filter((lock) -> tokens.early() != null && lock.id().equals(tokens.taken()))
 			.findFirst()
-			.map((taken) -> taken.isKept()
+			.map((taken) -> taken.acquisitions()
+				.isKept(taken.id(), Objects.requireNonNull(tokens.early()))
 				.thenCompose((kept) -> (kept) ? outcome
 						: submit(command, unasked.stream().filter((lock) -> lock != taken).toList())))
 			.orElse(outcome));

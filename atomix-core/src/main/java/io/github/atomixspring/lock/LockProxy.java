@@ -218,12 +218,10 @@ final class LockProxy implements DistributedLock, Hold.Source {
 	}
 
 	CompletableFuture<LockMessages.State> info() {
-		return read().thenCompose((state) -> (state.early() == null) ? CompletableFuture.completedFuture(state)
-				: isKept().thenCompose((kept) -> (kept) ? CompletableFuture.completedFuture(state) : read()));
-	}
-
-	CompletableFuture<Boolean> isKept() {
-		return this.acquisitions.mailbox().start(() -> this.acquisitions.isKept(this.id));
+		// The lock may have gone to the holder that answers only after the first read.
+		return read().thenCompose((state) -> (state.early() instanceof LockMessages.Early holder)
+				? this.acquisitions.isKept(this.id, holder).thenCompose((_) -> read())
+				: CompletableFuture.completedFuture(state));
 	}
 
 	private CompletableFuture<LockMessages.State> read() {

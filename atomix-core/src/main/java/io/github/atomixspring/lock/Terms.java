@@ -53,7 +53,7 @@ record Terms(@Nullable Duration timeout, long lease, boolean strict, boolean ear
 	 * they know.
 	 */
 	@Nullable Early earlyAt(int level) {
-		return (this.early && level >= FeatureLevel.EARLY_RETURNS) ? new Early() : null;
+		return (this.early && level >= FeatureLevel.EARLY_RETURNS) ? new Early(0) : null;
 	}
 
 }

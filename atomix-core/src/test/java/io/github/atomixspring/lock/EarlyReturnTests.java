@@ -22,13 +22,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +40,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that nobody notices a holder that has returned before its release has arrived.
  */
 class EarlyReturnTests {
+
+	/** A lost lock must not fence the next test. */
+	@AutoClose
+	private final Registration scope = CallerHolds.scope();
 
 	private final FakeCluster cluster = new FakeCluster();
 
@@ -181,6 +188,39 @@ class EarlyReturnTests {
 		attempt = this.other.async().tryLock();
 		this.holder.link();
 		assertThat(attempt.getNow(Optional.empty())).isPresent();
+	}
+
+	@Test
+	void silenceOfAHolderSaysNothingOfTheNext() throws Exception {
+		FakeSession frozen = this.cluster.connect("frozen");
+		long token = acquire(TestLocks.of(frozen, "a")).token();
+		frozen.unlink();
+		this.other.async().tryLock();
+		this.cluster.advance(HolderQuestions.ANSWER_TIME);
+		assertThat(this.other.forceUnlock(token)).isTrue();
+		acquire(this.lock);
+		returnEarly(this.lock);
+		CompletableFuture<Optional<LockHandle>> attempt = this.other.async().tryLock();
+		this.holder.link();
+		assertThat(attempt.getNow(Optional.empty())).isPresent();
+	}
+
+	@Test
+	void strictWaitForASilentHolderIsRefusedAndNoOutage() throws Exception {
+		acquire(this.lock);
+		this.holder.unlink();
+		this.asker.unlink();
+		CompletableFuture<Optional<LockHandle>> attempt = new LockChain(List.of(this.other), Duration.ofMillis(400),
+				null, true)
+			.tryLockAsync()
+			.getFirst();
+		this.cluster.advance(Duration.ofMillis(650));
+		this.asker.link();
+		this.cluster.advance(HolderQuestions.ANSWER_TIME);
+		assertThat(attempt).isCompletedWithValue(Optional.empty());
+		assertThat(this.asker.submitted(LockMessages.AskHolder.class)).hasSize(1);
+		this.holder.link();
+		this.lock.unlock();
 	}
 
 	@Test

@@ -18,7 +18,9 @@ package io.github.atomixspring.internal.hold;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -162,11 +164,14 @@ public final class CallerHolds {
 		if (bound.size() <= 1 && bound.containsAll(locks)) {
 			return bound;
 		}
-		Map<List<Object>, Hold> holds = new LinkedHashMap<>();
-		for (List<Hold> some : List.of(bound, locks)) {
-			some.forEach((hold) -> holds.putIfAbsent(List.of(hold.kind(), hold.name(), hold.token()), hold));
-		}
-		return List.copyOf(holds.values());
+		Set<Hold> holds = new LinkedHashSet<>(bound);
+		// The application may have bound a fence of its own for one of the locks.
+		Set<List<Object>> grants = new HashSet<>();
+		bound.forEach((hold) -> grants.add(List.of(hold.kind(), hold.name(), hold.token())));
+		locks.stream()
+			.filter((lock) -> !grants.contains(List.of(lock.kind(), lock.name(), lock.token())))
+			.forEach(holds::add);
+		return List.copyOf(holds);
 	}
 
 	/**

@@ -371,8 +371,10 @@ public final class LockMessages {
 
 	/**
 	 * Marks a holder that may return before its release has arrived.
+	 *
+	 * @param token its fencing token, or zero in a request
 	 */
-	public record Early() {
+	public record Early(long token) {
 	}
 
 	/**

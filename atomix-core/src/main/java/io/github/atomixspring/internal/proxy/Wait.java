@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
@@ -63,6 +64,11 @@ public final class Wait<T> {
 	 * Whether it fails if its time runs out without a word from the cluster.
 	 */
 	boolean strict;
+
+	/**
+	 * What is done once when its time has run out, before it ends.
+	 */
+	@Nullable Supplier<CompletableFuture<?>> lastChance;
 
 	/**
 	 * Why it is being withdrawn, if that is no decision of its caller.

@@ -142,7 +142,7 @@ final class LockService extends Service {
 	}
 
 	private @Nullable Early early() {
-		return (this.early) ? new Early() : null;
+		return (this.holder != null && this.early) ? new Early(this.holder.token) : null;
 	}
 
 	private boolean isHeldBy(Request request) {

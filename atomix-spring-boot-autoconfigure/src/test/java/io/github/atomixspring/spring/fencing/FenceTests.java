@@ -17,9 +17,11 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,14 @@ class FenceTests {
 	void boundFenceIsHashedWithoutTheApplicationsCode() {
 		try (Registration bound = new Fence(Fence.LOCK, "stock", 1, new Unhashable()).bind()) {
 			assertThat(new HashSet<>(CallerHolds.bound()).containsAll(CallerHolds.bound())).isTrue();
+		}
+	}
+
+	@Test
+	void secondFenceWithTheSameTokenKeepsItsOwnCheck() {
+		try (Registration lock = new Fence(Fence.LOCK, "stock", 1, () -> true).bind();
+				Registration own = new Fence(Fence.LOCK, "stock", 1, () -> false).bind()) {
+			assertThat(CallerHolds.boundWith(List.of())).extracting(Hold::isHeld).containsExactly(true, false);
 		}
 	}
 

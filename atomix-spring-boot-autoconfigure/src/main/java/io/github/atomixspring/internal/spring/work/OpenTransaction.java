@@ -27,7 +27,6 @@ import io.github.atomixspring.internal.runtime.StoppableThread;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -282,7 +281,7 @@ public final class OpenTransaction {
 		return this.state != State.UNMANAGED;
 	}
 
-	boolean isOf(TransactionExecution execution) {
+	boolean isOf(Object execution) {
 		return this.status == execution;
 	}
 

@@ -17,10 +17,12 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -60,9 +62,9 @@ final class TransactionCallbacks implements TransactionSynchronization {
 
 	private final BooleanSupplier failure = () -> this.outcome != null && this.outcome != Outcome.COMMITTED;
 
-	private boolean registered;
+	private final Set<Stage> lateRegistered = EnumSet.noneOf(Stage.class);
 
-	private boolean lateRegistered;
+	private boolean registered;
 
 	private boolean suspended;
 
@@ -111,9 +113,9 @@ final class TransactionCallbacks implements TransactionSynchronization {
 	void add(Object key, Part part) {
 		this.parts.add(part);
 		this.byKey.put(key, part);
-		if (this.registered && !this.lateRegistered && LATE.contains(part.stage())) {
-			this.lateRegistered = true;
-			TransactionSynchronizationManager.registerSynchronization(new Late());
+		if (this.registered && !this.suspended && LATE.contains(part.stage())
+				&& this.lateRegistered.add(part.stage())) {
+			TransactionSynchronizationManager.registerSynchronization(new Late(part.stage()));
 		}
 	}
 
@@ -253,16 +255,31 @@ final class TransactionCallbacks implements TransactionSynchronization {
 		});
 	}
 
+	/**
+	 * Calls a late stage behind the callbacks that the application had registered before
+	 * its first part.
+	 */
 	private final class Late implements TransactionSynchronization {
+
+		private final Stage stage;
+
+		Late(Stage stage) {
+			this.stage = stage;
+		}
+
+		// A fenced transaction can get a lock to keep while it is suspended.
+		private List<Stage> stages() {
+			return (TransactionCallbacks.this.lateRegistered.contains(Stage.LOCKS)) ? List.of(this.stage) : LATE;
+		}
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			forEach(LATE, Part::beforeCommit);
+			forEach(stages(), Part::beforeCommit);
 		}
 
 		@Override
 		public void afterCompletion(int status) {
-			end(LATE);
+			end(stages());
 		}
 
 	}

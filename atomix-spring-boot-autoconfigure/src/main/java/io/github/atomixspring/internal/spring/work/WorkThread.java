@@ -49,7 +49,8 @@ final class WorkThread {
 	/** Is replaced under the lock, and read without it. */
 	private volatile List<OpenTransaction> records = List.of();
 
-	private @Nullable OpenTransaction beginning;
+	/** A data source may run a transaction of another manager to find its connection. */
+	private final List<OpenTransaction> beginnings = new ArrayList<>(1);
 
 	private @Nullable Reason interruptedFor;
 
@@ -112,7 +113,7 @@ final class WorkThread {
 
 	static @Nullable OpenTransaction beginning() {
 		WorkThread known = current.get();
-		return (known != null) ? known.beginning : null;
+		return (known != null) ? CollectionUtils.lastElement(known.beginnings) : null;
 	}
 
 	static boolean isInTransaction() {
@@ -134,10 +135,30 @@ final class WorkThread {
 	}
 
 	/**
-	 * Notes the transaction that a manager is about to begin, or that there is none.
+	 * Notes the transaction that a manager is about to begin.
 	 */
-	void setBeginning(@Nullable OpenTransaction transaction) {
-		this.beginning = transaction;
+	void beginning(OpenTransaction transaction) {
+		// If another listener has thrown, ours has not heard the end of an earlier begin.
+		this.beginnings.removeIf((earlier) -> earlier.manager() == transaction.manager());
+		this.beginnings.add(transaction);
+	}
+
+	/**
+	 * Returns the record of an execution that is beginning or open, or null.
+	 */
+	@Nullable OpenTransaction find(Object execution) {
+		for (List<OpenTransaction> known : List.of(this.beginnings, this.records)) {
+			for (OpenTransaction transaction : known) {
+				if (transaction.isOf(execution)) {
+					return transaction;
+				}
+			}
+		}
+		return null;
+	}
+
+	void beginEnded(Object execution) {
+		this.beginnings.removeIf((transaction) -> transaction.isOf(execution));
 		releaseIfIdle();
 	}
 
@@ -200,7 +221,7 @@ final class WorkThread {
 	}
 
 	private void releaseIfIdle() {
-		if (current.get() == this && this.bindings.isEmpty() && this.records.isEmpty() && this.beginning == null) {
+		if (current.get() == this && this.bindings.isEmpty() && this.records.isEmpty() && this.beginnings.isEmpty()) {
 			current.remove();
 		}
 	}

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
@@ -125,12 +124,12 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	public void beforeBegin(TransactionExecution execution) {
 		if (execution.isNewTransaction()) {
 			OpenTransaction transaction = new OpenTransaction(this.manager, (DefaultTransactionStatus) execution);
-			transaction.thread().setBeginning(transaction);
+			transaction.thread().beginning(transaction);
 			try {
 				this.participants.forEach((participant) -> participant.beforeBegin(transaction));
 			}
 			catch (RuntimeException | Error ex) {
-				transaction.thread().setBeginning(null);
+				transaction.thread().beginEnded(execution);
 				throw ex;
 			}
 		}
@@ -143,7 +142,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		}
 		OpenTransaction transaction = (failure == null) ? enter(execution) : null;
 		WorkThread thread = WorkThread.current();
-		thread.setBeginning(null);
+		thread.beginEnded(execution);
 		if (transaction == null) {
 			return;
 		}
@@ -151,12 +150,12 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		try {
 			thread.begun(transaction, (Libraries.JDBC && !(scopes.isEmpty() && CallerHolds.bound().isEmpty()))
 					? ConnectionWatchdog.ofCurrentThread() : List.of());
+			CurrentRows.afterBegin(scopes.stream().anyMatch((scope) -> scope.has(Protection.CURRENT_ROWS)));
+			this.participants.forEach((participant) -> participant.afterBegin(transaction));
 			// The thread may unlock them before the commit.
 			if (TransactionSynchronizationManager.isSynchronizationActive()) {
 				CallerHolds.acquired().forEach((lock) -> OpenTransaction.current().keep(lock));
 			}
-			CurrentRows.afterBegin(scopes.stream().anyMatch((scope) -> scope.has(Protection.CURRENT_ROWS)));
-			this.participants.forEach((participant) -> participant.afterBegin(transaction));
 		}
 		catch (RuntimeException | Error ex) {
 			thread.completed(transaction, false);
@@ -165,13 +164,11 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		}
 	}
 
-	// Another listener may have run a transaction of its own since beforeBegin.
+	// Another listener may have run a transaction of this manager since beforeBegin.
 	private OpenTransaction enter(TransactionExecution execution) {
-		OpenTransaction transaction = Stream
-			.concat(Stream.ofNullable(WorkThread.beginning()), WorkThread.records().stream())
-			.filter((known) -> known.isOf(execution) && !known.callbacks().isCompleted())
-			.findFirst()
-			.orElseGet(() -> new OpenTransaction(this.manager, (DefaultTransactionStatus) execution));
+		OpenTransaction transaction = (WorkThread.current().find(execution) instanceof OpenTransaction known
+				&& !known.isCompleted()) ? known
+						: new OpenTransaction(this.manager, (DefaultTransactionStatus) execution);
 		transaction.enter(transaction.status().isNewSynchronization());
 		return transaction;
 	}
