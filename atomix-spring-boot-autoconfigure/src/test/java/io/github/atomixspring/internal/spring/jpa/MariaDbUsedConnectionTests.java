@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * The same tests with a MariaDB server of this machine.
  */
@@ -53,10 +55,21 @@ class MariaDbUsedConnectionTests extends UsedConnectionTests {
 	void serializableTransactionReadsCurrentRowsAndGetsItsLock() {
 		start(true, UnaryOperator.identity());
 		this.transaction.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
-		this.transaction.executeWithoutResult((status) -> {
-			read();
-			this.work.joining();
-		});
+		JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+		String sold = "SELECT sold FROM stock WHERE id = ?";
+		try {
+			this.transaction.executeWithoutResult((status) -> {
+				assertThat(jdbc.queryForList(sold, Integer.class, 1)).containsExactly(0);
+				// A snapshot from the first read would lack this row of the former
+				// holder.
+				this.observer.update("INSERT INTO stock VALUES (2, 5)");
+				this.work.joining();
+				assertThat(jdbc.queryForList(sold, Integer.class, 2)).containsExactly(5);
+			});
+		}
+		finally {
+			this.observer.update("DELETE FROM stock WHERE id = 2");
+		}
 	}
 
 	@Test

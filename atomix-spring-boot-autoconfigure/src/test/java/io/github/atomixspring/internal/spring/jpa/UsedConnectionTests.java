@@ -94,7 +94,7 @@ class UsedConnectionTests {
 
 	Work work;
 
-	private JdbcTemplate observer;
+	JdbcTemplate observer;
 
 	private EntityManagerFactory factory;
 
