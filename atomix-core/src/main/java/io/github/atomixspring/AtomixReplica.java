@@ -907,7 +907,7 @@ public final class AtomixReplica extends AbstractNode {
 		 * <p>
 		 * A level is never lowered. If the cluster already has a higher one, this node
 		 * takes part at that level, and logs a warning.
-		 * @param level the highest level, at least 8
+		 * @param level the highest level, at least 9
 		 * @return this builder
 		 */
 		public Builder maxFeatureLevel(int level) {

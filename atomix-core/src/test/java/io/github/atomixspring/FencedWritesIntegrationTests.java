@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.session.Placement;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
@@ -40,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests of {@link NodeBuilder#fenceSharedData} on a real member.
@@ -60,7 +57,6 @@ class FencedWritesIntegrationTests {
 		try (AtomixReplica replica = replica().build();
 				AtomixClient client = AtomixClient.builder().members(this.members).build()) {
 			replica.start();
-			awaitLevel(replica);
 			client.start();
 			DistributedMap<String, byte[]> map = client.map("files", String.class, byte[].class);
 			List<DistributedLock> locks = IntStream.range(0, 200)
@@ -95,7 +91,6 @@ class FencedWritesIntegrationTests {
 	void withPartitionsEachLockCountsAndTheLogSaysWhoChecksIt() {
 		try (LogWatch log = new LogWatch(); AtomixReplica replica = replica().partitions(2).build()) {
 			replica.start();
-			awaitLevel(replica);
 			List<String> names = List.of("a", "b", "c", "d");
 			assertThat(names.stream().map((name) -> Placement.partitionOf(name, 2))).contains(0, 1);
 			names.forEach((name) -> assertWritesEndWithTheLock(replica, name));
@@ -112,11 +107,6 @@ class FencedWritesIntegrationTests {
 		assertThatExceptionOfType(StaleWriteException.class).isThrownBy(visits::incrementAndGet);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lock::unlock);
 		assertThat(visits.get()).isEqualTo(count);
-	}
-
-	private static void awaitLevel(Atomix node) {
-		await().atMost(Replicas.TIMEOUT)
-			.until(() -> ((SchedulerProvider) node.session()).featureLevel() >= FeatureLevel.FENCED_WRITES);
 	}
 
 	private AtomixReplica.Builder replica() {

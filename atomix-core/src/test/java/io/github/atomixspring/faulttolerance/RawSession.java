@@ -52,7 +52,7 @@ final class RawSession implements LinkHandler {
 
 	RawSession(LinkAcceptor gateway, long timeout, Command command) {
 		this.link = gateway.accept(this);
-		this.link.send(new ClientFrame.Hello(1, "test", null, "raw", 1, true));
+		this.link.send(new ClientFrame.Hello(1, "test", null, "raw", 1, true, null));
 		this.link.send(new ClientFrame.Open(UUID.randomUUID().toString(), "raw", timeout, Revision.LATEST));
 		this.opened.thenAccept((session) -> this.link.send(new ClientFrame.Submit(session, 0, 0,
 				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command))))));

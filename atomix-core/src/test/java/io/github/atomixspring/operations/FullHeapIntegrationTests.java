@@ -223,7 +223,7 @@ class FullHeapIntegrationTests {
 		Openings openings = new Openings();
 		try (ClientConnector connector = Connectors.client("many", List.of(this.member), null)) {
 			Link link = connector.connect(openings);
-			link.send(new ClientFrame.Hello(1, "upgrade", null, "many", 1, true));
+			link.send(new ClientFrame.Hello(1, "upgrade", null, "many", 1, true, null));
 			for (int i = 1; i <= 100_000; i++) {
 				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10), Revision.LATEST));
 				int least = i - 500;

@@ -58,7 +58,7 @@ final class BootstrapGate {
 		CompletableFuture<Void> members = (this.level < FeatureLevel.FLOOR)
 				? info.prepareRaise().thenAccept((agreed) -> this.targetLevel = agreed)
 				: CompletableFuture.completedFuture(null);
-		CompletableFuture<LogEntry.Downtime> downtime = info.takeDowntime(state.level());
+		CompletableFuture<LogEntry.Downtime> downtime = info.takeDowntime();
 		this.preparation = (downtime != null) ? CompletableFuture.allOf(members, downtime) : members;
 		if (downtime != null) {
 			// A failed append is repeated, although its entry may be in the log.

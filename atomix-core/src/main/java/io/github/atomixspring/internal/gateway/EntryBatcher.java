@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
@@ -402,10 +401,7 @@ final class EntryBatcher {
 		current.log().append(callId, bytes).whenComplete((index, failure) -> appended(current, callId, index, failure));
 	}
 
-	private LogEntry.@Nullable Readings readings() {
-		if (this.info.level() < FeatureLevel.TASK_RECORDS) {
-			return null;
-		}
+	private LogEntry.Readings readings() {
 		long room = this.info.heapBudget().recordRoom(this.info.taskFootprint());
 		return new LogEntry.Readings(this.wallClock.getAsLong(), room / this.info.partitions());
 	}

@@ -144,10 +144,9 @@ public interface GatewayInfo {
 	/**
 	 * Returns the downtime that must be in the log before anything that sessions submit.
 	 * Only the first call returns it, since it must not count twice.
-	 * @param level the feature level of the state
 	 * @return the downtime, which never fails, or null if there is none
 	 */
-	default @Nullable CompletableFuture<LogEntry.Downtime> takeDowntime(int level) {
+	default @Nullable CompletableFuture<LogEntry.Downtime> takeDowntime() {
 		return null;
 	}
 

@@ -34,21 +34,15 @@ public sealed interface ClientFrame {
 	 * @param clusterId the id of the cluster, or null if not known yet
 	 * @param node the name of the node
 	 * @param partitions the number of partitions it is configured for
-	 * @param leases whether the node keeps to the history and the lease that it is told.
-	 * Each one does, but a leader of be10f07d checks it
+	 * @param unused a flag that nobody reads, but which keeps the claim in its position
 	 * @param claim what the node says about its registry, or null if it has none
 	 */
 	@Kind(1)
-	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions, boolean leases,
+	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions, boolean unused,
 			@Nullable RegistryClaim claim) implements ClientFrame {
 		public Hello {
 			RequiredFields.check(cluster, node);
 			partitions = Math.max(1, partitions);
-		}
-
-		public Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions,
-				boolean leases) {
-			this(version, cluster, clusterId, node, partitions, leases, null);
 		}
 
 	}

@@ -49,7 +49,7 @@ public final class Limits {
 		return isLimit(setting) || (level >= FeatureLevel.TASK_RECORDS && limitsRecords(setting));
 	}
 
-	// No creation has these, because a client of be10f07d could not repeat it.
+	// No creation has these, because the stored creations of task queues lack them.
 	private static boolean limitsRecords(Setting setting) {
 		return OF_RECORDS.contains(setting.name()) && NUMBER.matcher(setting.value()).matches();
 	}

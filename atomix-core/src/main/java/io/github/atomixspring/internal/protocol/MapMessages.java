@@ -157,7 +157,8 @@ public final class MapMessages {
 	 * Reads the number of entries. Answers {@link Result.Number}.
 	 *
 	 * @param target the map
-	 * @param usage whether to answer {@link Usage} instead
+	 * @param usage whether to answer {@link Usage} instead. The caches of the last
+	 * release ask for that until they know the feature level
 	 */
 	@Kind(4)
 	public record Size(PrimitiveId target, boolean usage) implements Query {

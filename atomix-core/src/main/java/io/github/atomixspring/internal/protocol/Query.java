@@ -91,10 +91,9 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	}
 
 	/**
-	 * Asks whether a bulk write can fit, from {@link FeatureLevel#BULK_WRITES} on. The
-	 * leader refuses it if its heap is too full. Answers {@link Result.Number} with the
-	 * number of elements that the primitive can take, or {@link Long#MAX_VALUE} if it has
-	 * no capacity.
+	 * Asks whether a bulk write can fit. The leader refuses it if its heap is too full.
+	 * Answers {@link Result.Number} with the number of elements that the primitive can
+	 * take, or {@link Long#MAX_VALUE} if it has no capacity.
 	 *
 	 * @param bytes about how much heap the stored data will take
 	 */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the number, consecutive from 1
  * @param command the encoded {@link Command}
  * @param migrated the encoded command that takes its place from
- * {@link FeatureLevel#KEY_MIGRATION} on, or null if it is the same. Stored logs have it,
- * and so do sessions of be10f07d until they know the level
+ * {@link FeatureLevel#KEY_MIGRATION} on, or null if it is the same. Only stored logs have
+ * it
  */
 public record Sequenced(long sequence, byte[] command, byte @Nullable [] migrated) {
 	public Sequenced {

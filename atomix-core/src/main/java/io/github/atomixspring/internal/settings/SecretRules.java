@@ -102,10 +102,6 @@ public record SecretRules(SettingRules.Violation violation) {
 			secrets.add(checkOne(PREVIOUS, clean(previous),
 					"Set it to the secret that the cluster has used so far, or leave it empty"));
 		}
-		// Members of the last release take the mark for a part of the secret.
-		Stream.of(secret, previous)
-			.filter((text) -> text != null && text.startsWith(BYTE_ORDER_MARK))
-			.forEach((text) -> secrets.add(text.strip()));
 		return secrets;
 	}
 

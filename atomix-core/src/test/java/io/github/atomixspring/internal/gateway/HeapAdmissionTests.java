@@ -106,7 +106,6 @@ class HeapAdmissionTests {
 
 	@Test
 	void tasksOfAGroupAreRefusedLikeOthersWhileItCanBePausedAndCanceled() {
-		raise(FeatureLevel.TASK_RECORDS);
 		raise(FeatureLevel.TASK_GROUPS);
 		assertAccepted(new Command.Create(MAILS, List.of(new Setting(Setting.CAPACITY, "100"))));
 		Call call = new Call(null, new byte[100_000], 0, 0, null, null, false, "tenant");
@@ -122,7 +121,6 @@ class HeapAdmissionTests {
 
 	@Test
 	void recordsAreGoneBeforeATaskIsRefused() {
-		raise(FeatureLevel.TASK_RECORDS);
 		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB, 1_000));
 		for (int i = 0; i < 20; i++) {
 			assertAccepted(task(MAILS, "k", 1));
@@ -227,7 +225,6 @@ class HeapAdmissionTests {
 
 	@Test
 	void fencedWriteDrawsOnTheReserveLikeAnyOther() {
-		IntStream.rangeClosed(FeatureLevel.RATE_PERMITS, FeatureLevel.FENCED_WRITES).forEach(this::raise);
 		shortage();
 		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "prices");
 		assertAccepted(new Fenced(List.of(), new LongMessages.Add(counter("visits"), 1)));

@@ -98,7 +98,7 @@ class FloorIntegrationTests {
 		try (AtomixClient client = client(Duration.ofSeconds(2))) {
 			await().untilAsserted(() -> assertThatExceptionOfType(UnavailableException.class)
 				.isThrownBy(() -> client.atomicLong("n").incrementAndGet())
-				.withMessageContainingAll("feature level 4", "needs 8", "without atomix.cluster.max-feature-level",
+				.withMessageContainingAll("feature level 4", "needs 9", "without atomix.cluster.max-feature-level",
 						"stop all instances"));
 		}
 	}

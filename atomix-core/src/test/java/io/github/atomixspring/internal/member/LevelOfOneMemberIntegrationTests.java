@@ -92,7 +92,7 @@ class LevelOfOneMemberIntegrationTests {
 	void noLevelBelowTheFloorCanBeHeld() {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> startHolding(FeatureLevel.FLOOR - 1))
-			.withMessageContainingAll("atomix.cluster.max-feature-level", "at least the feature level 8", "Remove");
+			.withMessageContainingAll("atomix.cluster.max-feature-level", "at least the feature level 9", "Remove");
 	}
 
 	private RaftMember startHolding(int level) {

@@ -63,7 +63,6 @@ import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.StaleWriteException;
-import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.VirtualTime;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionResult;
@@ -331,9 +330,6 @@ class FencedCallTests {
 	@ValueSource(booleans = { false, true })
 	void handlerThatHasLostItsTaskIsRefused(boolean noticed) throws Exception {
 		this.session.withCallbackExecutor(this.callbacks);
-		if (!noticed) {
-			this.cluster.raise(FeatureLevel.TASK_GUARDS);
-		}
 		CompletableFuture<Throwable> failure = new CompletableFuture<>();
 		this.data.tasks.consume((task) -> {
 			this.data.number.set(2);
@@ -348,13 +344,12 @@ class FencedCallTests {
 		});
 		assertThat(failure.get()).isInstanceOf(StaleWriteException.class).hasMessageContaining("task 'tasks/");
 		assertThat(this.other.number.get()).isEqualTo(2);
-		assertThat(this.session.submitted(Fenced.class)).hasSize(noticed ? 0 : 2);
+		assertThat(this.session.submitted(Fenced.class)).hasSize(noticed ? 1 : 2);
 	}
 
 	@Test
 	void handlerWritesBeforeAndAfterItsOwnAcknowledgment() {
 		this.session.withCallbackExecutor(this.callbacks);
-		this.cluster.raise(FeatureLevel.TASK_GUARDS);
 		this.data.tasks.consume((task) -> {
 			this.data.map.async().merge("a", "x", String::concat);
 			task.complete().join();
@@ -366,9 +361,10 @@ class FencedCallTests {
 	}
 
 	@Test
-	void taskIsNoGuardBelowItsLevel() {
+	void taskIsNoGuardInALogOfALowerLevel() {
+		FakeSession earlier = new FakeCluster(FeatureLevel.TASK_GUARDS - 1).connect("earlier");
 		Expectation task = new Expectation(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "tasks"), new byte[0], 1);
-		assertThat(catchThrowable(this.session.submit(new Fenced(List.of(task), add()))::join)).cause()
+		assertThat(catchThrowable(earlier.submit(new Fenced(List.of(task), add()))::join)).cause()
 			.isInstanceOfSatisfying(CommandRejectedException.class,
 					(ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.ILLEGAL.code()));
 	}
@@ -538,24 +534,6 @@ class FencedCallTests {
 		assertThatExceptionOfType(LimitExceededException.class)
 			.isThrownBy(() -> this.data.transactions.execute(this::putInto));
 		assertThat(this.other.content()).isEqualTo(this.before);
-	}
-
-	@Test
-	void lowFeatureLevelIsReportedOnceAndOnlyForAWriteOfATask() {
-		this.session.withCallbackExecutor(this.callbacks);
-		try (LogWatch log = new LogWatch()) {
-			this.lock.lock();
-			this.data.number.set(1);
-			this.lock.unlock();
-			assertThat(log.warnings()).isEmpty();
-			CompletableFuture<Long> written = new CompletableFuture<>();
-			this.data.tasks.consume((task) -> {
-				this.data.number.set(2);
-				written.complete(this.data.number.incrementAndGet());
-			});
-			assertThat(written.join()).isEqualTo(3);
-			assertThat(log.warnings()).singleElement().asString().contains("feature level 9");
-		}
 	}
 
 	@ParameterizedTest

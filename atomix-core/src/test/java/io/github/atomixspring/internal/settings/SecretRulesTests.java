@@ -65,8 +65,7 @@ class SecretRulesTests {
 
 	@Test
 	void fileWithAByteOrderMarkGivesTheSameSecret() {
-		assertThat(SecretRules.BUILDER.check("\uFEFF" + RANDOM + "\r\n", null)).containsExactly(RANDOM,
-				"\uFEFF" + RANDOM);
+		assertThat(SecretRules.BUILDER.check("\uFEFF" + RANDOM + "\r\n", null)).containsExactly(RANDOM);
 	}
 
 	@Test

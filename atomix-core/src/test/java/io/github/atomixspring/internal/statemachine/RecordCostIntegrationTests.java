@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assigned;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
@@ -84,13 +85,15 @@ class RecordCostIntegrationTests {
 			.map((entry) -> MessageCodec.LOG_ENTRY.encode(new LogEntry(entry.version(), entry.stamp(), entry.items())))
 			.toList();
 		Pairs applied = Pairs.of(5, 20, (round) -> apply(withoutRecords), (round) -> apply(log));
-		Cluster without = new Cluster(FeatureLevel.TASK_RECORDS - 1);
-		Cluster with = new Cluster(FeatureLevel.TASK_RECORDS);
+		Cluster without = new Cluster(0);
+		Cluster with = new Cluster(10_000);
 		Pairs whole = Pairs.of(WARM_UP, PAIRS, without::run, with::run);
 		System.out.println("MEASURED the state machine: CPU " + applied.describe(0));
 		System.out.println("MEASURED three voters: CPU " + whole.describe(0) + "; elapsed " + whole.describe(1));
 		assertThat(with.nodes.get(0).taskQueueAdmin().findFinished("mails", key((PAIRS - 2) * TASKS)).join())
 			.hasSize(1);
+		assertThat(without.nodes.get(0).taskQueueAdmin().findFinished("mails", key((PAIRS - 2) * TASKS)).join())
+			.isEmpty();
 		assertThat(VOTERS * (applied.mean(1, 0) - applied.mean(0, 0))).isLessThan(whole.mean(0, 0) / 20);
 	}
 
@@ -167,7 +170,7 @@ class RecordCostIntegrationTests {
 
 		private final Semaphore done = new Semaphore(0);
 
-		Cluster(int level) {
+		Cluster(int maxRecords) {
 			List<Integer> ports = FreePorts.find(VOTERS);
 			List<Member> members = IntStream.range(0, VOTERS)
 				.mapToObj((i) -> new Member("n" + i, "127.0.0.1", ports.get(i)))
@@ -176,13 +179,13 @@ class RecordCostIntegrationTests {
 				.map((member) -> AtomixReplica.builder()
 					.nodeId(member.id())
 					.members(members)
-					.maxFeatureLevel(level)
-					.storageDirectory(RecordCostIntegrationTests.this.directory.resolve(level + member.id()))
+					.storageDirectory(RecordCostIntegrationTests.this.directory.resolve(maxRecords + member.id()))
 					.build())
 				.toList();
 			RecordCostIntegrationTests.this.replicas.addAll(this.nodes);
 			this.nodes.forEach(AtomixReplica::start);
-			this.queues = this.nodes.stream().map((node) -> node.taskQueue("mails", String.class)).toList();
+			TaskQueueOptions<String> options = TaskQueueOptions.of(Codecs.strings()).withMaxRecords(maxRecords);
+			this.queues = this.nodes.stream().map((node) -> node.taskQueue("mails", options)).toList();
 			this.queues.forEach((queue) -> queue.consume(ConsumerOptions.parallel(20), (task) -> this.done.release()));
 		}
 

@@ -139,9 +139,9 @@ final class CacheWrites {
 	}
 
 	private String describeShortage() {
-		return "Cache '" + this.cache + "' is full, and cannot make room for a value, because " + ((this.budget
-			.onlyCopy()) ? "it has the only copy of its values"
-					: "the value is too large, other caches have the only copy of theirs, or the cluster is being upgraded")
+		return "Cache '" + this.cache + "' is full, and cannot make room for a value, because "
+				+ ((this.budget.onlyCopy()) ? "it has the only copy of its values"
+						: "the value is too large, or other caches have the only copy of theirs")
 				+ ". 'atomix.cache.max-size' allows " + this.budget.maxBytes()
 				+ " bytes for all caches on each member. "
 				+ "Raise it if the members have the heap for that, or set a shorter 'time-to-live'";

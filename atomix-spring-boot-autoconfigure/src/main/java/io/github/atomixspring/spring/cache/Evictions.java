@@ -214,7 +214,7 @@ final class Evictions {
 		if (!isRunning()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return setWill(new Eviction(this.sender, ALL_CACHES, null, null, null, true)).thenAccept((left) -> {
+		return setWill(new Eviction(this.sender, ALL_CACHES, null, null, true)).thenAccept((left) -> {
 			if (!left) {
 				this.willRetry.set(DelayedTasks.schedule(this.scheduler, WILL_RETRY_DELAY, this::leaveWill));
 			}
@@ -392,14 +392,13 @@ final class Evictions {
 	 *
 	 * @param sender the manager that has evicted already
 	 * @param cache the name of the cache
-	 * @param key a single key, as release be10f07d sends it, or else null
-	 * @param keys the keys, or null if {@code key} has the only one or all are evicted
+	 * @param keys the keys, or null if all are evicted
 	 * @param ownName the name that the cache gives itself if that differs, such as one
 	 * with a tenant
 	 * @param died true if this is the will of a dead instance, and otherwise null
 	 */
-	record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys,
-			@Nullable String ownName, @Nullable Boolean died) {
+	record Eviction(UUID sender, String cache, @Nullable List<Key> keys, @Nullable String ownName,
+			@Nullable Boolean died) {
 
 		/**
 		 * With more bytes of keys than this, the whole cache is cleared.
@@ -414,16 +413,11 @@ final class Evictions {
 		static Eviction of(UUID sender, String cache, @Nullable List<Key> keys) {
 			boolean fits = keys != null
 					&& keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() <= MAX_BYTES;
-			return new Eviction(sender, cache, null, (fits) ? keys : null, null, null);
+			return new Eviction(sender, cache, (fits) ? keys : null, null, null);
 		}
 
 		Eviction from(String name) {
-			return name.equals(this.cache) ? this
-					: new Eviction(this.sender, this.cache, this.key, this.keys, name, null);
-		}
-
-		@Nullable List<Key> evictedKeys() {
-			return (this.keys != null || this.key == null) ? this.keys : List.of(new Key(this.key, null));
+			return name.equals(this.cache) ? this : new Eviction(this.sender, this.cache, this.keys, name, null);
 		}
 
 	}
@@ -479,8 +473,7 @@ final class Evictions {
 				all().forEach((cache) -> cache.received(null));
 			}
 			else {
-				receivers(eviction.cache(), eviction.ownName())
-					.forEach((cache) -> cache.received(eviction.evictedKeys()));
+				receivers(eviction.cache(), eviction.ownName()).forEach((cache) -> cache.received(eviction.keys()));
 			}
 		}
 

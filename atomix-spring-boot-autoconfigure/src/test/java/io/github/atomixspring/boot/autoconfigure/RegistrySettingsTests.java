@@ -116,20 +116,20 @@ class RegistrySettingsTests {
 
 	@Test
 	void featureLevelIsHeldAtTheFloor() {
-		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=8").run((context) -> {
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=9").run((context) -> {
 			Atomix atomix = context.getBean(Atomix.class);
 			assertThat(atomix.atomicLong("n").incrementAndGet()).isOne();
-			assertThat(((PrimitiveSession) atomix.session()).featureLevel()).isEqualTo(8);
+			assertThat(((PrimitiveSession) atomix.session()).featureLevel()).isEqualTo(9);
 		});
 	}
 
 	@Test
 	void featureLevelBelowTheFloorCannotBeHeld() {
-		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=7")
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=8")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(ClusterConfigurationException.class)
-				.hasMessageContaining("'atomix.cluster.max-feature-level' is '7'"));
+				.hasMessageContainingAll("'atomix.cluster.max-feature-level' is '8'", "set it to 9"));
 	}
 
 	@Test

@@ -31,8 +31,6 @@ import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfi
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.internal.bridge.CallerContext;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -106,10 +104,8 @@ class SharedDataFencingTests {
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
 		.withBean(Shop.class);
 
-	// Only then does the cluster check the guards, and would refuse wrong ones.
 	@BeforeEach
-	void awaitFeatureLevel() {
-		await().until(() -> ((SchedulerProvider) this.atomix.session()).featureLevel() >= FeatureLevel.TASK_GUARDS);
+	void resetVisits() {
 		this.visits.set(0);
 	}
 

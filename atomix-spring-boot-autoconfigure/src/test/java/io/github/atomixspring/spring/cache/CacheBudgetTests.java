@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -25,22 +24,17 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.bridge.CacheMap;
 import io.github.atomixspring.internal.bridge.CacheMap.Write;
 import io.github.atomixspring.internal.bridge.CacheMap.Written;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.testing.OneMember;
-import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.AdditionalAnswers;
@@ -150,29 +144,6 @@ class CacheBudgetTests {
 		List.of("pages", "carts", "tokens").forEach((name) -> manager.getCache(name).put(1, 1));
 		assertThat(writes.getAllValues()).map(Write::timeToLive)
 			.containsExactly(Duration.ofHours(1), null, Duration.ofDays(2));
-	}
-
-	@Test
-	void clusterThatIsBeingUpgradedKeepsCachingWithinTheBudget(@TempDir Path directory) {
-		try (AtomixReplica node = AtomixReplica.builder()
-			.members(List.of(new Member("n1", "127.0.0.1", FreePorts.find())))
-			.storageDirectory(directory)
-			.maxFeatureLevel(FeatureLevel.CACHE_WRITES - 1)
-			.build()) {
-			node.start();
-			AtomixCache cache = (AtomixCache) builder(node).build().getCache("pages");
-			assertThat(cache.get(0, () -> VALUE)).isEqualTo(VALUE);
-			assertThat(cache.putIfAbsent(1, VALUE)).isNull();
-			IntStream.range(2, 30).forEach((key) -> cache.put(key, VALUE));
-			assertThat(cache.getNativeCache()).hasSize(8);
-			assertThat(cache.putIfAbsent(0, VALUE).get()).isEqualTo(VALUE);
-			assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> cache.putIfAbsent(30, VALUE));
-			cache.put(1, VALUE + "y");
-			assertThat(cache.get(1, String.class)).endsWith("y");
-			assertThat(cache.evictIfPresent(1)).isTrue();
-			cache.clear();
-			assertThat(cache.getNativeCache()).isEmpty();
-		}
 	}
 
 	private AtomixCacheManager.Builder builder(Atomix node) {

@@ -369,7 +369,7 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
-	void singleKeysTravelToAndFromBe10f07d() throws InterruptedException {
+	void evictionsTravelToAndFromTheLastRelease() throws InterruptedException {
 		byte[] tea = "stea".getBytes(StandardCharsets.UTF_8);
 		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
 		try (Registration subscription = earlierTopic().subscribeLeased(messages::add)) {
@@ -381,7 +381,8 @@ class CoherentCacheManagerTests {
 				.containsExactly(tea, tea, tea);
 		}
 		List.of("tea", "milk").forEach((key) -> this.here.get(key, () -> 1));
-		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", tea, null, null));
+		earlierTopic().publishAndAwait(
+				new EarlierEviction(UUID.randomUUID(), "prices", null, List.of(new EarlierKey(tea, null)), null));
 		assertThat(this.cache.get("tea")).isNull();
 		assertThat(this.cache.get("milk")).isNotNull();
 		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", null, null, null));
@@ -504,7 +505,7 @@ class CoherentCacheManagerTests {
 	}
 
 	/**
-	 * The message as release be10f07d sends and reads it.
+	 * The message as the last release sends and reads it. Its {@code key} is always null.
 	 */
 	record EarlierEviction(UUID sender, String cache, byte[] key, List<EarlierKey> keys, String ownName) {
 	}
