@@ -49,7 +49,7 @@ public final class Limits {
 		return isLimit(setting) || (level >= FeatureLevel.TASK_RECORDS && limitsRecords(setting));
 	}
 
-	// No creation has these, because the stored creations of task queues lack them.
+	// No creation has these, so only a Command.Limit sets them.
 	private static boolean limitsRecords(Setting setting) {
 		return OF_RECORDS.contains(setting.name()) && NUMBER.matcher(setting.value()).matches();
 	}

@@ -118,7 +118,7 @@ class EvictionWaitTests {
 	@Test
 	void evictionSucceedsWhenTheTopicIsFullOfUnconfirmedOnes() {
 		AsyncDistributedTopic<Eviction> evictions = cluster.node().topic(this.topic, Eviction.class).async();
-		Eviction other = new Eviction(UUID.randomUUID(), "other", null, null, null, null);
+		Eviction other = new Eviction(UUID.randomUUID(), "other", null, null, null);
 		for (int batch = 0; batch < 20; batch++) {
 			IntStream.range(0, 500).forEach((number) -> evictions.publishAndAwait(other));
 			evictions.publish(other).join();
