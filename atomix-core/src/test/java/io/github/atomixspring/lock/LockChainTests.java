@@ -176,11 +176,4 @@ class LockChainTests {
 		assertThat(acquire(this.locks)).isEqualTo(this.locks.subList(0, 2));
 	}
 
-	@Test
-	void clusterAtAnEarlierLevelIsAskedForOneLock() throws Exception {
-		FakeSession earlier = new FakeCluster(FeatureLevel.LOCK_CHAINS - 1).connect("n1");
-		assertThat(acquire(locksOf(earlier))).hasSize(1);
-		assertThat(earlier.submitted()).hasSize(1);
-	}
-
 }

@@ -71,11 +71,6 @@ public final class LockMessages {
 	public record AcquireNext(PrimitiveId target, long acquisition, long lease, PrimitiveId previous,
 			long previousAcquisition, @OmitIfNull @Nullable Early early) implements Command {
 
-		public AcquireNext(PrimitiveId target, long acquisition, long lease, PrimitiveId previous,
-				long previousAcquisition) {
-			this(target, acquisition, lease, previous, previousAcquisition, null);
-		}
-
 		public AcquireNext {
 			RequiredFields.check(target, previous);
 		}

@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;

@@ -25,7 +25,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
-import io.github.atomixspring.internal.hold.Hold.Origin;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.apache.commons.logging.Log;

@@ -140,7 +140,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		if (!execution.isNewTransaction()) {
 			return;
 		}
-		OpenTransaction transaction = (failure == null) ? enter(execution) : null;
+		OpenTransaction transaction = (failure != null) ? null : enter(execution);
 		WorkThread thread = WorkThread.current();
 		thread.beginEnded(execution);
 		if (transaction == null) {
