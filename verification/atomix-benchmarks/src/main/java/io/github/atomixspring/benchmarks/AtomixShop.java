@@ -133,7 +133,7 @@ final class AtomixShop extends Shop {
 			this.orders.submit(article);
 		}
 
-		@TaskListener(queue = "orders", concurrency = "" + WORKERS, prefetch = "${benchmark.prefetch:0}")
+		@TaskListener(queue = "orders", concurrency = "" + WORKERS)
 		@Transactional
 		void bill(Article article) {
 			this.accounts.credit(article.id());

@@ -28,8 +28,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import javax.sql.DataSource;
-
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
@@ -97,10 +95,6 @@ final class AtomixSystem implements CrowdClient {
 	}
 
 	private static String nameIn(int partition) {
-		if (partitions() == 1) {
-			// Placement is internal, and an earlier release has it in another package.
-			return "benchmark-0";
-		}
 		return IntStream.iterate(0, (i) -> i + 1)
 			.mapToObj((i) -> "benchmark-" + i)
 			.filter((name) -> Placement.partitionOf(name, partitions()) == partition)
@@ -120,7 +114,6 @@ final class AtomixSystem implements CrowdClient {
 		return member(builder, topology, self, directory);
 	}
 
-	// The builders of earlier releases have no method for a secret.
 	private static boolean hasSecret() {
 		return System.getProperty(SECRET) != null;
 	}
@@ -138,7 +131,7 @@ final class AtomixSystem implements CrowdClient {
 			.registry(new JdbcClusterRegistry(pool),
 					RegistryOptions.defaults().withHost(Topology.HOST).withPort(topology.port(self)));
 		if (persistent) {
-			Persistence.configure(builder, pool);
+			builder.archive(new JdbcClusterArchive(pool));
 		}
 		AtomixSystem system = member(builder, topology, self, directory);
 		awaitVote((AtomixReplica) system.atomix, persistent);
@@ -148,7 +141,8 @@ final class AtomixSystem implements CrowdClient {
 	static void awaitVote(AtomixReplica replica, boolean persistent) throws IOException {
 		Polling.await("this instance to vote", () -> replica.registryStatus().orElseThrow().voter());
 		if (persistent) {
-			Persistence.await(replica);
+			Polling.await("the archive to be in use",
+					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);
 		}
 	}
 
@@ -328,22 +322,6 @@ final class AtomixSystem implements CrowdClient {
 	@Override
 	public void close() {
 		this.atomix.close();
-	}
-
-	/**
-	 * A class of its own, so that the rest also links with a release that has no archive.
-	 */
-	private static final class Persistence {
-
-		static void configure(AtomixReplica.Builder builder, DataSource database) {
-			builder.archive(new JdbcClusterArchive(database));
-		}
-
-		static void await(AtomixReplica replica) throws IOException {
-			Polling.await("the archive to be in use",
-					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);
-		}
-
 	}
 
 }

@@ -46,7 +46,11 @@ abstract class Shop {
 
 	static final int ACCOUNTS = 10_000;
 
-	static final int USERS = 3000;
+	/**
+	 * A shop runs for at most half of a minute. Even at 100,000 calls a second, a user
+	 * then makes only a quarter of the permitted calls.
+	 */
+	static final int USERS = 20_000;
 
 	static final int CALLS_A_MINUTE = 600;
 

@@ -46,11 +46,6 @@ public final class ShopBenchmark {
 
 	private static final String RELEASE = "release";
 
-	/** What be10f07d needs to be as safe as the defaults are. */
-	private static final List<String> SAFE_RELEASE = List.of("-Datomix.fencing.enabled=true",
-			"-Datomix.fencing.shared-data=true", "-Datomix.outbox.submit-after-commit=true",
-			"-Datomix.persistence.enabled=true", "-Datomix.work.start=ready");
-
 	private static final List<Integer> THREADS = List.of(32, 1);
 
 	private static final Duration FIRST_CALLS = Duration.ofSeconds(1);
@@ -99,7 +94,6 @@ public final class ShopBenchmark {
 		Path directory = Files.createDirectory(parent.resolve(name));
 		List<String> jvmOptions = new ArrayList<>(List.of("-Xmx1g", "-cp", WorkerClassPath.ofShop(stack,
 				this.options.jpa(), core, System.getProperty("java.class.path"), directory)));
-		jvmOptions.addAll((core != null) ? SAFE_RELEASE : List.of());
 		jvmOptions.addAll(this.options.jvmOptions());
 		ShopCluster cluster = new ShopCluster(name, stack);
 		this.clusters.add(cluster);
@@ -112,26 +106,51 @@ public final class ShopBenchmark {
 		forEachUse((use) -> {
 			for (ShopCluster cluster : contenders(use)) {
 				// The very first calls would only measure the loading of classes.
-				cluster.run(use, THREADS.get(0), FIRST_CALLS);
+				cluster.run(use, THREADS.getFirst(), FIRST_CALLS);
 			}
 		});
 		forEachUse((use) -> measure(use, "young"));
+		// One use makes the compiler discard code that it shares with another, so nothing
+		// may run between its warm-up and its rounds.
 		forEachUse((use) -> {
-			for (ShopCluster cluster : contenders(use)) {
-				if (!cluster.warmUp(use, THREADS.get(0), this.options.warmUp())) {
-					System.err.println("The JIT compiler is still busy with " + use + " in " + cluster.name());
-				}
-			}
+			warmUp(use);
+			measure(use, "warm");
+			measureWithDelays(use, network);
 		});
-		forEachUse((use) -> measure(use, "warm"));
-		if (!this.options.roundTrip().isZero()) {
-			network.setRoundTrip(this.options.roundTrip());
-			String condition = "round trip of " + Spread.number(network.measureRoundTrip().toNanos() / 1e6) + " ms";
-			forEachUse((use) -> measure(use, condition));
-		}
 		if (!this.failed.isEmpty()) {
 			throw new IOException("These uses have failed: " + this.failed);
 		}
+	}
+
+	private void warmUp(Use use) throws IOException {
+		for (ShopCluster cluster : contenders(use)) {
+			if (!cluster.warmUp(use, THREADS.getFirst(), this.options.warmUp())) {
+				System.err.println("The JIT compiler is still busy with " + use + " in " + cluster.name());
+			}
+		}
+	}
+
+	private void measureWithDelays(Use use, Network network) throws IOException {
+		try {
+			String condition = "loopback";
+			if (this.options.roundTrip().isPositive()) {
+				network.setRoundTrip(this.options.roundTrip());
+				condition = "round trip of " + millis(network.measureRoundTrip());
+				measure(use, condition);
+			}
+			if (this.options.commit().isPositive()) {
+				this.clusters.forEach((cluster) -> cluster.delayCommits(this.options.commit()));
+				measure(use, condition + " and commits of " + millis(this.options.commit()));
+			}
+		}
+		finally {
+			network.setRoundTrip(Duration.ZERO);
+			this.clusters.forEach((cluster) -> cluster.delayCommits(Duration.ZERO));
+		}
+	}
+
+	private static String millis(Duration time) {
+		return Spread.number(time.toNanos() / 1e6) + " ms";
 	}
 
 	// A use that fails must not cost the figures of the others.

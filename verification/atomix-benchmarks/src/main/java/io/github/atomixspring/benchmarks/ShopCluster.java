@@ -24,9 +24,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -52,6 +56,8 @@ final class ShopCluster implements AutoCloseable {
 
 	private final Stack stack;
 
+	private @Nullable DataSource database;
+
 	private long deliveries;
 
 	ShopCluster(String name, Stack stack) {
@@ -69,6 +75,7 @@ final class ShopCluster implements AutoCloseable {
 		String url = start(new PostgresServer(), directory);
 		environment.put(Server.URL_VARIABLE, url);
 		DataSource database = new DriverManagerDataSource(url);
+		this.database = database;
 		new JdbcTemplate(database).execute(Accounts.SCHEMA);
 		switch (this.stack) {
 			case ATOMIX -> InstanceKey.create(directory);
@@ -89,6 +96,17 @@ final class ShopCluster implements AutoCloseable {
 	private String start(Server server, Path directory) throws IOException {
 		this.servers.add(server);
 		return server.start(directory, Topology.withFreePorts(List.of("server")).port("server"));
+	}
+
+	/**
+	 * Lets each flush of PostgreSQL's log wait, as it would for a synchronous standby.
+	 */
+	void delayCommits(Duration delay) {
+		JdbcTemplate jdbc = new JdbcTemplate(Objects.requireNonNull(this.database));
+		jdbc.execute("alter system set commit_delay = " + TimeUnit.MICROSECONDS.convert(delay));
+		// By default, the delay only applies while five other transactions are open.
+		jdbc.execute("alter system set commit_siblings = 0");
+		jdbc.execute("select pg_reload_conf()");
 	}
 
 	String name() {

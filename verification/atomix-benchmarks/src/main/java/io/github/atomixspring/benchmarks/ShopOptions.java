@@ -33,12 +33,12 @@ import org.springframework.boot.DefaultApplicationArguments;
 /**
  * What the command line of {@link ShopBenchmark} asks for.
  *
- * @param warmUp how long each shop runs each use at most, between the young and the warm
- * rounds
+ * @param warmUp how long each shop runs each use at most, directly before its warm rounds
+ * @param commit the delay of each database commit in the last condition
  * @param release the jar of another build's core, or null
  */
-record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, Duration roundTrip, boolean jpa,
-		@Nullable Path release, List<String> jvmOptions) {
+record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, Duration roundTrip, Duration commit,
+		boolean jpa, @Nullable Path release, List<String> jvmOptions) {
 
 	static final String USAGE = """
 			Usage: ShopBenchmark [options]
@@ -46,7 +46,8 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			  --rounds=N             the rounds of each condition (default 3)
 			  --turn-millis=N        the length of a turn (default 600)
 			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 15)
-			  --round-trip-micros=N  that of the last condition (default 1000); needs root unless 0
+			  --round-trip-micros=N  that of the last two conditions (default 1000); needs root unless 0
+			  --commit-micros=N      the delay of a commit in the last condition (default 2000), or 0
 			  --jpa                  update entities, instead of rows by JDBC
 			  --release=JAR          also measure this atomix-core, with the jars of the starter beside it
 			  --jvm-option=OPTION    one more option for all instances; may be repeated
@@ -66,7 +67,8 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 		return new ShopOptions((uses.isEmpty()) ? List.of(Use.values()) : uses, number(line, "rounds", 3),
 				Duration.ofMillis(number(line, "turn-millis", 600)),
 				Duration.ofSeconds(number(line, "warm-up-seconds", 15)),
-				Duration.of(number(line, "round-trip-micros", 1000), ChronoUnit.MICROS), line.containsOption("jpa"),
+				Duration.of(number(line, "round-trip-micros", 1000), ChronoUnit.MICROS),
+				Duration.of(number(line, "commit-micros", 2000), ChronoUnit.MICROS), line.containsOption("jpa"),
 				values(line, "release").stream().map(Path::of).map(SystemSpec::requireCore).findFirst().orElse(null),
 				values(line, "jvm-option"));
 	}

@@ -16,17 +16,13 @@
 
 package io.github.atomixspring.benchmarks;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,14 +67,8 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 		if (this.core == null) {
 			return List.of();
 		}
-		List<Path> jars = new ArrayList<>(List.of(this.core));
-		// That build may use modules of Ratis that this one does not have.
-		File[] siblings = this.core.toAbsolutePath().resolveSibling("").toFile().listFiles();
-		Stream.of(Objects.requireNonNull(siblings))
-			.filter((file) -> file.getName().startsWith("ratis-"))
-			.forEach((file) -> jars.add(file.toPath()));
 		if (!List.of(SystemType.STARTER, SystemType.ANNOTATIONS).contains(this.type)) {
-			return jars;
+			return List.of(this.core);
 		}
 		Path spring = this.core
 			.resolveSibling(AUTOCONFIGURE + this.core.getFileName().toString().replace("atomix-core", ""));
@@ -86,8 +76,7 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 			throw new IllegalArgumentException(
 					this.name + " also needs " + spring + ". Copy it there from the same build.");
 		}
-		jars.add(spring);
-		return jars;
+		return List.of(this.core, spring);
 	}
 
 	// Java would pass over a wrong jar, and this build would be compared with itself.

@@ -41,7 +41,7 @@ enum Use {
 	/** A task with a large article. */
 	LARGE_TASK("A task of 100 kB", Stack.JDBC),
 
-	/** One of 3,000 users, who may each make 600 calls a minute, makes one. */
+	/** One of 20,000 users, who may each make 600 calls a minute, makes one. */
 	RATE_LIMIT("A rate limit", Stack.REDISSON),
 
 	/** Finds one of 100 articles in a cache that all instances share. */
@@ -96,8 +96,8 @@ enum Use {
 	}
 
 	boolean isMeasuredForRelease() {
-		// The release joins the elements of a list to the name of one lock.
-		return this != TEN_LOCKS && this != BARE_LOCK && this != BARE_TASK;
+		// BareStatements uses internal classes, which differ between builds.
+		return this != BARE_LOCK && this != BARE_TASK;
 	}
 
 	/**

@@ -32,10 +32,11 @@ class ShopOptionsTests {
 	void optionsReplaceTheDefaults() {
 		assertThat(ShopOptions.parse().uses()).containsExactly(Use.values());
 		ShopOptions options = ShopOptions.parse("--uses=lock,large_task", "--jpa", "--round-trip-micros=0",
-				"--jvm-option=-Da=b", "--jvm-option=-ea");
+				"--commit-micros=5000", "--jvm-option=-Da=b", "--jvm-option=-ea");
 		assertThat(options.uses()).containsExactly(Use.LOCK, Use.LARGE_TASK);
 		assertThat(options.jpa()).isTrue();
 		assertThat(options.roundTrip()).isZero();
+		assertThat(options.commit()).hasMillis(5);
 		assertThat(options.jvmOptions()).containsExactly("-Da=b", "-ea");
 	}
 
