@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -66,6 +67,11 @@ final class CellBuffer<K, V> {
 	private final Map<ByteBuffer, EncodedKey> checked = new HashMap<>();
 
 	/**
+	 * The queries that were sent ahead of their reads, by the bytes of their keys.
+	 */
+	private final Map<List<ByteBuffer>, CompletableFuture<Result>> asked = new HashMap<>();
+
+	/**
 	 * Creates a buffer without contents.
 	 * @param cells the cells on the cluster
 	 * @param buffer the buffer of the transaction
@@ -83,14 +89,7 @@ final class CellBuffer<K, V> {
 		this.buffer.checkActive();
 		Map<K, EncodedKey> encoded = new LinkedHashMap<>();
 		keys.forEach((key) -> encoded.put(key, encode(key)));
-		Map<ByteBuffer, KeyForm> missing = new LinkedHashMap<>();
-		encoded.values()
-			.stream()
-			.filter((key) -> !this.written.containsKey(identify(key)))
-			.flatMap((key) -> key.forms().stream())
-			.forEach((form) -> missing.put(ByteBuffer.wrap(form.bytes()), form));
-		missing.keySet().removeAll(this.read.keySet());
-		read(List.copyOf(missing.values()));
+		read(missing(encoded.values()));
 		Map<K, V> found = new LinkedHashMap<>();
 		encoded.forEach((key, bytes) -> {
 			byte[] value = content(bytes);
@@ -99,6 +98,36 @@ final class CellBuffer<K, V> {
 			}
 		});
 		return found;
+	}
+
+	/**
+	 * Sends the query that a read of a key would send, and does not wait for its answer.
+	 */
+	void askFor(K key) {
+		this.buffer.checkActive();
+		List<KeyForm> missing = missing(List.of(encode(key)));
+		if (!missing.isEmpty()) {
+			ask(missing);
+		}
+	}
+
+	private List<KeyForm> missing(Collection<EncodedKey> keys) {
+		Map<ByteBuffer, KeyForm> missing = new LinkedHashMap<>();
+		keys.stream()
+			.filter((key) -> !this.written.containsKey(identify(key)))
+			.flatMap((key) -> key.forms().stream())
+			.forEach((form) -> missing.put(ByteBuffer.wrap(form.bytes()), form));
+		missing.keySet().removeAll(this.read.keySet());
+		return List.copyOf(missing.values());
+	}
+
+	private CompletableFuture<Result> ask(List<KeyForm> forms) {
+		return this.asked.computeIfAbsent(bytesOf(forms),
+				(_) -> session().queryAwaited(this.cells.read().apply(forms), ReadConsistency.LINEARIZABLE));
+	}
+
+	private static List<ByteBuffer> bytesOf(List<KeyForm> forms) {
+		return forms.stream().map((form) -> ByteBuffer.wrap(form.bytes())).toList();
 	}
 
 	private static ByteBuffer identify(EncodedKey key) {
@@ -139,9 +168,10 @@ final class CellBuffer<K, V> {
 	 * @return those that were not looked at
 	 */
 	private List<KeyForm> readPart(List<KeyForm> missing) {
-		PrimitiveSession session = this.cells.participant().session();
-		Result.Entries answer = (Result.Entries) session
-			.await(session.queryAwaited(this.cells.read().apply(missing), ReadConsistency.LINEARIZABLE));
+		CompletableFuture<Result> query = ask(missing);
+		// If the query fails, a function that catches the failure may ask again.
+		this.asked.values().remove(query);
+		Result.Entries answer = (Result.Entries) session().await(query);
 		Map<ByteBuffer, KeyValue> found = new HashMap<>();
 		int end = missing.size();
 		int bytes = 0;
@@ -150,7 +180,7 @@ final class CellBuffer<K, V> {
 			found.put(key, entry);
 			bytes += entry.size();
 			if (bytes >= MapMessages.MAX_ANSWER_BYTES) {
-				end = missing.stream().map((form) -> ByteBuffer.wrap(form.bytes())).toList().indexOf(key) + 1;
+				end = bytesOf(missing).indexOf(key) + 1;
 			}
 		}
 		for (KeyForm form : missing.subList(0, end)) {
@@ -177,7 +207,11 @@ final class CellBuffer<K, V> {
 		this.written.put(identify(encodedKey), Optional.ofNullable(encodedValue));
 	}
 
-	private PrimitiveId id() {
+	PrimitiveSession session() {
+		return this.cells.participant().session();
+	}
+
+	PrimitiveId id() {
 		return this.cells.participant().id();
 	}
 

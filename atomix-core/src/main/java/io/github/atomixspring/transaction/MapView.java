@@ -20,8 +20,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.bridge.ReadAhead;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +36,11 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
-final class MapView<K, V> implements TransactionalMap<K, V> {
+final class MapView<K, V> implements TransactionalMap<K, V>, ReadAhead {
 
 	private final CellBuffer<K, V> cells;
+
+	private @Nullable LongSupplier size;
 
 	/**
 	 * Creates a view.
@@ -74,6 +82,22 @@ final class MapView<K, V> implements TransactionalMap<K, V> {
 	@Override
 	public void remove(K key) {
 		this.cells.put(key, null, 0);
+	}
+
+	@Override
+	@SuppressWarnings("unchecked")
+	public void askFor(Object key) {
+		this.cells.askFor((K) key);
+	}
+
+	@Override
+	public LongSupplier askForSize() {
+		if (this.size == null) {
+			CompletableFuture<Result> answer = this.cells.session()
+				.queryAwaited(new MapMessages.Size(this.cells.id()), ReadConsistency.LINEARIZABLE);
+			this.size = () -> ((Result.Number) this.cells.session().await(answer)).value();
+		}
+		return this.size;
 	}
 
 }

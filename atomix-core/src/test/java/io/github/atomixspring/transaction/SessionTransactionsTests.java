@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.Elections;
+import io.github.atomixspring.internal.bridge.ReadAhead;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.proxy.FakeCluster;
@@ -106,6 +107,22 @@ class SessionTransactionsTests {
 			.stream()
 			.filter((command) -> command.withoutGuards() instanceof Commit)
 			.count();
+	}
+
+	@Test
+	void keyThatWasAskedForAheadIsNotAskedAgainAndStillCausesAConflict() {
+		this.stock.put("apple", 1);
+		TransactionResult<Void> result = this.transactions.execute((transaction) -> {
+			TransactionalMap<String, Integer> view = transaction.map(this.stock);
+			((ReadAhead) view).askFor("apple");
+			int queries = this.session.queried().size();
+			this.otherStock.put("apple", 2);
+			assertThat(view.get("apple")).isEqualTo(1);
+			assertThat(this.session.queried()).hasSize(queries);
+			view.put("apple", 3);
+			return null;
+		});
+		assertThat(result.status()).isEqualTo(Status.CONFLICT);
 	}
 
 	@Test

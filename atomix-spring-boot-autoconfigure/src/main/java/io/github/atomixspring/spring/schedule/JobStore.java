@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.bridge.ReadAhead;
 import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -59,6 +60,8 @@ final class JobStore {
 	private static final int ATTEMPTS = 100;
 
 	private static final int STACK_TRACES = 10;
+
+	private static final int NEARLY_FULL = StoredSchedule.MAX_COUNT * 9 / 10;
 
 	private final Atomix atomix;
 
@@ -255,6 +258,29 @@ final class JobStore {
 	}
 
 	/**
+	 * Asks for all that saving or deleting a stored schedule reads, without waiting, so
+	 * that the answers take one round trip together.
+	 */
+	void readAhead(String job, boolean saving, Transaction transaction) {
+		ahead(states(), transaction).askFor(job);
+		ahead(schedules(), transaction).askFor(job);
+		if (saving) {
+			ahead(schedules(), transaction).askForSize();
+		}
+	}
+
+	private static ReadAhead ahead(DistributedMap<String, ?> map, Transaction transaction) {
+		return (ReadAhead) transaction.map(map);
+	}
+
+	// Rows of the outbox may have taken effect since the transaction has read ahead, so
+	// near the limit the cluster is asked again.
+	private boolean lacksRoomFor(String job, Transaction transaction) {
+		return ahead(schedules(), transaction).askForSize().getAsLong() >= NEARLY_FULL
+				&& schedules().size() >= StoredSchedule.MAX_COUNT && !schedules().containsKey(job);
+	}
+
+	/**
 	 * Creates or changes a stored schedule, and writes nothing if it is unchanged.
 	 * @param age how long ago the application requested the change
 	 * @return the action to run once the transaction has committed
@@ -263,7 +289,7 @@ final class JobStore {
 		JobState state = transaction.map(states()).get(job);
 		Assert.state(!isDeclared(state), () -> describeDeclared(job));
 		StoredSchedule before = transaction.map(schedules()).get(job);
-		if (before == null && schedules().size() >= StoredSchedule.MAX_COUNT) {
+		if (before == null && lacksRoomFor(job, transaction)) {
 			throw new LimitExceededException("The schedule '" + job + "' cannot be stored, because the cluster has "
 					+ "reached its limit of " + StoredSchedule.MAX_COUNT + " stored schedules. Delete some with "
 					+ "ClusterJobs.unschedule, or let one schedule do the work of several");
@@ -294,9 +320,11 @@ final class JobStore {
 
 	/**
 	 * Deletes a stored schedule, whose history is short enough for one transaction.
+	 * @return whether there was such a schedule
 	 */
-	void deleteStored(String job, Transaction transaction) {
-		deletePart(job, true, transaction);
+	boolean deleteStored(String job, Transaction transaction) {
+		Assert.state(!isDeclared(job, transaction), () -> describeDeclared(job));
+		return deletePart(job, transaction) != Deletion.ABSENT;
 	}
 
 	static String describeDeclared(String job) {
@@ -306,22 +334,20 @@ final class JobStore {
 
 	/**
 	 * Deletes the state, history, stack traces and stored schedule of a job.
-	 * @param onlyStored whether to refuse a job that code declares
 	 * @return whether there was such a job
 	 */
-	boolean delete(String job, boolean onlyStored) {
+	boolean delete(String job) {
 		// A long history takes several transactions.
 		Deletion deletion = Deletion.PARTIAL;
 		while (deletion == Deletion.PARTIAL) {
-			deletion = transact((transaction) -> deletePart(job, onlyStored, transaction));
+			deletion = transact((transaction) -> deletePart(job, transaction));
 		}
 		return deletion == Deletion.COMPLETE;
 	}
 
-	private Deletion deletePart(String job, boolean onlyStored, Transaction transaction) {
+	private Deletion deletePart(String job, Transaction transaction) {
 		JobState state = transaction.map(states()).get(job);
 		if (state != null) {
-			Assert.state(!onlyStored || state.handler() != null, () -> describeDeclared(job));
 			state.trim(0, new History(job, transaction.map(executions()), Map.of(), false));
 			if (state.entriesNewestFirst().findAny().isPresent()) {
 				transaction.map(states()).put(job, state);

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
@@ -95,8 +96,8 @@ final class ScheduleCalls {
 		}
 		OutboxCall call = new OutboxCall(DESTINATION, job, content, 0, this.node.wallMillis());
 		if (!defer(call, afterCommit)) {
-			overtake(call);
-			this.store.transact((cluster) -> apply(call, cluster)).run();
+			dropWaiting(job);
+			transactAfterEarlierCalls(call, (cluster) -> apply(call, cluster)).run();
 		}
 	}
 
@@ -107,8 +108,9 @@ final class ScheduleCalls {
 				return stored;
 			}
 		}
-		boolean dropped = overtake(OutboxCall.cancellation(DESTINATION, job));
-		return this.store.delete(job, true) || dropped;
+		boolean dropped = dropWaiting(job);
+		return transactAfterEarlierCalls(OutboxCall.cancellation(DESTINATION, job),
+				(cluster) -> this.store.deleteStored(job, cluster)) || dropped;
 	}
 
 	private boolean isStored(String job) {
@@ -133,9 +135,10 @@ final class ScheduleCalls {
 	}
 
 	private synchronized CompletableFuture<?> sendFromMemory(OutboxCall call) {
-		CompletableFuture<?> outcome = earlierCalls(call)
-			.thenCompose((_) -> this.store.transactAsync((cluster) -> apply(call, cluster)))
-			.thenAccept(Runnable::run);
+		CompletableFuture<?> outcome = earlierCalls(call).thenCompose((_) -> this.store.transactAsync((cluster) -> {
+			readAhead(call, cluster);
+			return apply(call, cluster);
+		})).thenAccept(Runnable::run);
 		// The caller reports the failure.
 		this.last = outcome.exceptionally((_) -> null);
 		return outcome;
@@ -146,25 +149,41 @@ final class ScheduleCalls {
 	}
 
 	/**
-	 * Makes sure that a call may take effect at once, and that no earlier one undoes it.
-	 * @return whether one was dropped that would have saved the schedule
+	 * Makes sure that a call may take effect at once, and that the caller's transaction
+	 * does not undo it.
+	 * @return whether a call was dropped that would have saved the schedule
 	 */
-	private boolean overtake(OutboxCall call) {
-		String job = Objects.requireNonNull(call.key());
+	private boolean dropWaiting(String job) {
 		CallerContext.of(this.session).fencing().requireHolds("schedule '" + job + "'");
-		boolean dropped = transaction().drop(DESTINATION, job);
-		try {
-			earlierCalls(call).join();
-			transaction().afterCallsFromMemory(call).join();
-		}
-		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
-		}
-		return dropped;
+		return transaction().drop(DESTINATION, job);
+	}
+
+	/**
+	 * Makes a change once no earlier call can undo it. Its reads share their round trip
+	 * with the search for such calls. If one of those changes the schedule meanwhile, the
+	 * commit finds a conflict, and the transaction reads again.
+	 */
+	private <T> T transactAfterEarlierCalls(OutboxCall call, Function<Transaction, T> change) {
+		CompletableFuture<?> earlier = earlierCalls(call).thenCompose((_) -> transaction().afterCallsFromMemory(call));
+		return this.store.transact((cluster) -> {
+			readAhead(call, cluster);
+			try {
+				earlier.join();
+			}
+			catch (CompletionException ex) {
+				throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+			}
+			return change.apply(cluster);
+		});
+	}
+
+	private void readAhead(OutboxCall call, Transaction cluster) {
+		this.store.readAhead(Objects.requireNonNull(call.key()), !call.cancels(), cluster);
 	}
 
 	private Runnable applyRow(OutboxCall call, Transaction cluster) {
 		String job = Objects.requireNonNull(call.key());
+		readAhead(call, cluster);
 		if (this.store.isDeclared(job, cluster)) {
 			// Waiting would not help, and would hold up all other schedules.
 			return () -> logger.error(

@@ -124,6 +124,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 	 * @return what to do once the transaction has committed
 	 */
 	Runnable save(JobStore store, Instant now, Transaction transaction) {
+		store.readAhead(this.name, true, transaction);
 		TransactionalMap<String, JobState> states = transaction.map(store.states());
 		boolean isNew = states.get(this.name) == null;
 		Runnable report = store.save(this.name, this.stored, now, Duration.ZERO, transaction);

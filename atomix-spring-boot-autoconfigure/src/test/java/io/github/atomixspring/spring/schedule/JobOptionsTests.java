@@ -55,7 +55,7 @@ class JobOptionsTests {
 	@AfterEach
 	void forgetJobs() {
 		JobStore store = new JobStore(SingleMember.atomix(), 1, mock());
-		List.of("option-own", "option-17").forEach((job) -> store.delete(job, false));
+		List.of("option-own", "option-17").forEach(store::delete);
 	}
 
 	@Test

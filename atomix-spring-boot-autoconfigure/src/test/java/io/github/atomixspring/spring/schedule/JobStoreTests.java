@@ -76,7 +76,7 @@ class JobStoreTests {
 
 	@AfterEach
 	void deleteJob() {
-		this.store.delete(JOB, false);
+		this.store.delete(JOB);
 	}
 
 	@Test

@@ -76,8 +76,15 @@ final class Batches {
 
 	/**
 	 * Forwards a batch, or finds out what to leave out of the next one.
+	 * @param expectsRows whether a row is known to wait
 	 */
-	Outcome forward() {
+	Outcome forward(boolean expectsRows) {
+		// Each direct change of a schedule asks for a turn, which rarely finds a row.
+		// Without rows and lanes, the ledger need not be read first.
+		if (!expectsRows && this.destination.equals(AfterCommitCalls.SCHEDULES)
+				&& this.parts.table().read(this.destination, null, 1).isEmpty()) {
+			return Outcome.DONE;
+		}
 		try {
 			// The other destinations would wait while a large batch is repeated.
 			Outcome outcome = this.parts.mover()

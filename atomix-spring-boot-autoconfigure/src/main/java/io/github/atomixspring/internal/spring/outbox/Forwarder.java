@@ -262,7 +262,7 @@ final class Forwarder {
 
 	private Outcome forwardBatch(Backlog backlog) {
 		try {
-			return backlog.batches.forward();
+			return backlog.batches.forward(expectsRows(backlog));
 		}
 		catch (AtomixException ex) {
 			if (Failures.isLackOfRoom(ex) && backlog.place.lane() == null) {
@@ -270,6 +270,10 @@ final class Forwarder {
 			}
 			throw ex;
 		}
+	}
+
+	private synchronized boolean expectsRows(Backlog backlog) {
+		return backlog.since != null;
 	}
 
 	// The writer of a cancellation may have died before it could apply it. No index has
