@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Chunks;
@@ -54,9 +55,8 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 	/**
 	 * Reads a page.
 	 * @param after the last entry of the page before, or null for the first page
-	 * @return the entries; none after the last page
 	 */
-	abstract CompletableFuture<List<KeyValue>> readPage(@Nullable KeyValue after);
+	abstract CompletableFuture<Result.Entries> readPage(@Nullable KeyValue after);
 
 	/**
 	 * Returns the element of an entry.
@@ -70,7 +70,7 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 	 */
 	abstract CompletableFuture<Boolean> removeEntries(List<KeyValue> entries);
 
-	private List<KeyValue> page(@Nullable KeyValue after) {
+	private Result.Entries page(@Nullable KeyValue after) {
 		return await(readPage(after));
 	}
 
@@ -83,18 +83,21 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 	public final boolean removeIf(Predicate<? super E> filter) {
 		Objects.requireNonNull(filter, "'filter' must not be null");
 		boolean removed = false;
-		KeyValue last = null;
 		try {
-			for (List<KeyValue> page = page(last); !page.isEmpty(); page = page(last)) {
-				List<KeyValue> fitting = page.stream().filter((entry) -> filter.test(element(entry))).toList();
+			for (Result.Entries page = page(null);; page = page(page.entries().getLast())) {
+				List<KeyValue> fitting = page.entries()
+					.stream()
+					.filter((entry) -> filter.test(element(entry)))
+					.toList();
 				removed |= !fitting.isEmpty() && await(removeEntries(fitting));
-				last = page.getLast();
+				if (!page.mayHaveMore()) {
+					return removed;
+				}
 			}
 		}
 		catch (AtomixException ex) {
 			throw Chunks.failureOf("removeIf", this, removed, ex);
 		}
-		return removed;
 	}
 
 	@Override

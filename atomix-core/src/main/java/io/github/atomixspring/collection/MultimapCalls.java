@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -55,8 +56,6 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of the values
  */
 final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
-
-	private static final int PAGE_ENTRIES = 500;
 
 	/**
 	 * The size of a page of values: only bytes limit what is read in one round trip.
@@ -397,15 +396,15 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return KeyForms.of(List.of((key != null) ? key : any, (value != null) ? value : any));
 	}
 
-	CompletableFuture<List<KeyValue>> entriesAfter(@Nullable KeyValue after) {
-		return this.operations.entries(new MultimapMessages.Page(this.operations.id(), after, false, PAGE_ENTRIES),
+	CompletableFuture<Result.Entries> entriesAfter(@Nullable KeyValue after) {
+		return this.operations.page(
+				new MultimapMessages.Page(this.operations.id(), after, false, MapMessages.pageEntries(after)),
 				this.consistency);
 	}
 
-	CompletableFuture<List<KeyValue>> keysAfter(@Nullable KeyValue after) {
-		return this.operations.entries(
-				new MultimapMessages.Keys(this.operations.id(), (after != null) ? after.key() : null, PAGE_ENTRIES),
-				this.consistency);
+	CompletableFuture<Result.Entries> keysAfter(@Nullable KeyValue after) {
+		return this.operations.page(new MultimapMessages.Keys(this.operations.id(),
+				(after != null) ? after.key() : null, MapMessages.pageEntries(after)), this.consistency);
 	}
 
 	@Override

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
@@ -52,8 +53,6 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the elements
  */
 final class QueueCalls<E> implements AsyncDistributedQueue<E> {
-
-	private static final int PAGE_ELEMENTS = 500;
 
 	private final OperationChannel operations;
 
@@ -263,13 +262,14 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	private CompletableFuture<Boolean> removeAlike(byte[] element, @Nullable KeyValue after) {
 		return page(after).thenCompose(this.operations.asCaller((page) -> {
-			for (KeyValue entry : page) {
+			for (KeyValue entry : page.entries()) {
 				if (this.encoding.isEquivalent(entry.value(), element)) {
 					return removeAt(List.of(entry.version())).thenCompose(this.operations.asCaller((removed) -> removed
 							? CompletableFuture.completedFuture(true) : removeAlike(element, entry)));
 				}
 			}
-			return page.isEmpty() ? CompletableFuture.completedFuture(false) : removeAlike(element, page.getLast());
+			return page.mayHaveMore() ? removeAlike(element, page.entries().getLast())
+					: CompletableFuture.completedFuture(false);
 		}));
 	}
 
@@ -311,11 +311,12 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	private CompletableFuture<Boolean> containsAlike(List<byte[]> elements, @Nullable KeyValue after) {
 		return page(after).thenCompose((page) -> {
 			List<byte[]> missing = elements.stream()
-				.filter((element) -> page.stream()
+				.filter((element) -> page.entries()
+					.stream()
 					.noneMatch((entry) -> this.encoding.isEquivalent(entry.value(), element)))
 				.toList();
-			return (missing.isEmpty() || page.isEmpty()) ? CompletableFuture.completedFuture(missing.isEmpty())
-					: containsAlike(missing, page.getLast());
+			return (missing.isEmpty() || !page.mayHaveMore()) ? CompletableFuture.completedFuture(missing.isEmpty())
+					: containsAlike(missing, page.entries().getLast());
 		});
 	}
 
@@ -335,8 +336,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<@Nullable E> peek() {
-		return this.operations.expose(
-				page(0, 1).thenApply((page) -> page.isEmpty() ? null : this.encoding.decode(page.getFirst().value())));
+		return this.operations.expose(page(0, 1).thenApply(Result.Entries::entries)
+			.thenApply((page) -> page.isEmpty() ? null : this.encoding.decode(page.getFirst().value())));
 	}
 
 	@Override
@@ -347,14 +348,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	/**
 	 * Reads a page.
 	 * @param after the last element of the page before, or null for the first page
-	 * @return the encoded elements; none after the last page
 	 */
-	CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after) {
-		return page((after != null) ? after.version() : 0, PAGE_ELEMENTS);
+	CompletableFuture<Result.Entries> page(@Nullable KeyValue after) {
+		return page((after != null) ? after.version() : 0, MapMessages.pageEntries(after));
 	}
 
-	private CompletableFuture<List<KeyValue>> page(long after, int limit) {
-		return this.operations.entries(new QueueMessages.Page(this.operations.id(), after, limit),
+	private CompletableFuture<Result.Entries> page(long after, int limit) {
+		return this.operations.page(new QueueMessages.Page(this.operations.id(), after, limit),
 				this.options.readConsistency());
 	}
 

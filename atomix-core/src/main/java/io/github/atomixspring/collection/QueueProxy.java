@@ -284,7 +284,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
-	CompletableFuture<List<KeyValue>> readPage(@Nullable KeyValue after) {
+	CompletableFuture<Result.Entries> readPage(@Nullable KeyValue after) {
 		return this.calls.page(after);
 	}
 

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SetMessages;
@@ -54,8 +55,6 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the elements
  */
 final class SetCalls<E> implements AsyncDistributedSet<E> {
-
-	private static final int PAGE_ELEMENTS = 500;
 
 	private final OperationChannel operations;
 
@@ -137,7 +136,10 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	 * @return whether one of them was still there
 	 */
 	CompletableFuture<Boolean> removeEntries(List<KeyValue> entries) {
-		return removePart(entries.stream().map((entry) -> this.encoding.keyOf(entry.key())).toList());
+		// A full page does not fit into one command.
+		return writeChunks(Chunks.Write.removing("the removal"),
+				Chunks.split(this.operations, entries, (entry) -> this.encoding.keyOf(entry.key()), EncodedKey::size),
+				this::toRemove);
 	}
 
 	private CompletableFuture<Boolean> removePart(List<EncodedKey> part) {
@@ -199,18 +201,17 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	private CompletableFuture<Boolean> retain(Set<ByteBuffer> retained, @Nullable KeyValue after,
 			AtomicBoolean changed) {
 		return page(after, ReadConsistency.LINEARIZABLE).thenCompose(this.operations.asCaller((page) -> {
-			if (page.isEmpty()) {
-				return CompletableFuture.completedFuture(changed.get());
-			}
-			List<KeyValue> others = page.stream()
+			List<KeyValue> others = page.entries()
+				.stream()
 				.filter((entry) -> !retained.contains(ByteBuffer.wrap(entry.key())))
 				.toList();
-			KeyValue last = page.getLast();
-			return others.isEmpty() ? retain(retained, last, changed)
-					: removeEntries(others).thenCompose(this.operations.asCaller((removed) -> {
-						changed.compareAndSet(false, removed);
-						return retain(retained, last, changed);
-					}));
+			CompletableFuture<Boolean> removal = others.isEmpty() ? CompletableFuture.completedFuture(false)
+					: removeEntries(others);
+			return removal.thenCompose(this.operations.asCaller((removed) -> {
+				changed.compareAndSet(false, removed);
+				return page.mayHaveMore() ? retain(retained, page.entries().getLast(), changed)
+						: CompletableFuture.completedFuture(changed.get());
+			}));
 		}));
 	}
 
@@ -281,16 +282,14 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	/**
 	 * Reads a page.
 	 * @param after the last element of the page before, or null for the first page
-	 * @return the encoded elements; none after the last page
 	 */
-	CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after) {
+	CompletableFuture<Result.Entries> page(@Nullable KeyValue after) {
 		return page(after, this.consistency);
 	}
 
-	private CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after, ReadConsistency howFresh) {
-		return this.operations.entries(
-				new SetMessages.Page(this.operations.id(), (after != null) ? after.key() : null, PAGE_ELEMENTS),
-				howFresh);
+	private CompletableFuture<Result.Entries> page(@Nullable KeyValue after, ReadConsistency howFresh) {
+		return this.operations.page(new SetMessages.Page(this.operations.id(), (after != null) ? after.key() : null,
+				MapMessages.pageEntries(after)), howFresh);
 	}
 
 	/**
@@ -318,10 +317,16 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	private CompletableFuture<Boolean> write(Chunks.Write write, Collection<? extends E> elements,
 			Function<List<byte[]>, Command> command) {
-		return this.operations.expose(Chunks.ofKeys(this.operations, elements, this.encoding)
+		return this.operations
+			.expose(writeChunks(write, Chunks.ofKeys(this.operations, elements, this.encoding), command));
+	}
+
+	private CompletableFuture<Boolean> writeChunks(Chunks.Write write, Chunks<EncodedKey> chunks,
+			Function<List<byte[]>, Command> command) {
+		return chunks
 			.write(write, (part) -> KeyedCommands.of(this.operations.id(), part, command),
 					(channel, part) -> flag(channel, part, command))
-			.thenApply((changed) -> changed.contains(true)));
+			.thenApply((changed) -> changed.contains(true));
 	}
 
 }

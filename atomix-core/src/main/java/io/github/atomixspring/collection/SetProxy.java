@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
@@ -144,7 +145,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	}
 
 	@Override
-	CompletableFuture<List<KeyValue>> readPage(@Nullable KeyValue after) {
+	CompletableFuture<Result.Entries> readPage(@Nullable KeyValue after) {
 		return this.calls.page(after);
 	}
 

@@ -90,13 +90,13 @@ final class CacheLoader<K> {
 	}
 
 	private void next(long loading, byte @Nullable [] after) {
-		Query query = new MapMessages.Page(this.operations.id(), after, MapCalls.PAGE_ENTRIES);
-		this.operations.entries(query, ReadConsistency.LINEARIZABLE).whenComplete((page, ex) -> {
+		Query query = new MapMessages.Page(this.operations.id(), after, MapMessages.pageEntries(after));
+		this.operations.page(query, ReadConsistency.LINEARIZABLE).whenComplete((page, ex) -> {
 			if (ex != null) {
 				retry(loading);
 			}
-			else if (this.cache.load(loading, page)) {
-				next(loading, page.getLast().key());
+			else if (this.cache.load(loading, page.entries(), page.mayHaveMore())) {
+				next(loading, page.entries().getLast().key());
 			}
 		});
 	}

@@ -135,7 +135,7 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 	@Override
 	public void forEach(ObjLongConsumer<? super K> action) {
 		Objects.requireNonNull(action, "'action' must not be null");
-		new PageIterator<>((last) -> await(this.map.page(last)), (_) -> {
+		new PageIterator<>((last) -> await(this.map.page(last, false)), (_) -> {
 		}, Function.identity()).forEachRemaining((entry) -> action.accept(this.map.keys().decodeKey(entry.key()),
 				this.map.values().decode(entry.value())));
 	}

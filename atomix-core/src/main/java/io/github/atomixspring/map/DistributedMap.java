@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Large maps</h2>
  * <ul>
  * <li>{@code keySet()}, {@code values()} and {@code entrySet()} are live views. Their
- * iterators read pages of up to 500 entries or about 1 MiB.
+ * iterators read pages of up to 5,000 entries or about 1 MiB.
  * <li>{@code size()}, {@code containsValue()} and {@code clear()} are one operation each.
  * <li>{@code clear()} sends a {@code REMOVED} event for each entry, unless many instances
  * listen and get one {@code RESYNC}. The cluster does nothing else meanwhile. With

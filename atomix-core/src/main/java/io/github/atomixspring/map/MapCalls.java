@@ -79,8 +79,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	static final int PART_BYTES = 512 * 1024;
 
-	static final int PAGE_ENTRIES = 500;
-
 	private static final int ENTRY_OVERHEAD = 16;
 
 	private final OperationChannel operations;
@@ -321,10 +319,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> containsAlike(ExpectedValue value, @Nullable KeyValue after) {
-		return page(after).thenCompose((page) -> {
-			boolean found = page.stream().anyMatch((entry) -> value.matches(entry.value(), entry.version()));
-			return (found || page.isEmpty()) ? CompletableFuture.completedFuture(found)
-					: containsAlike(value, page.getLast());
+		return page(after, false).thenCompose((page) -> {
+			boolean found = page.entries().stream().anyMatch((entry) -> value.matches(entry.value(), entry.version()));
+			return (found || !page.mayHaveMore()) ? CompletableFuture.completedFuture(found)
+					: containsAlike(value, page.entries().getLast());
 		});
 	}
 
@@ -345,12 +343,11 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	/**
 	 * Reads a page.
 	 * @param after the last entry of the page before, or null for the first page
-	 * @return the encoded entries; none after the last page
+	 * @param keysOnly whether the values may be left out
 	 */
-	final CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after) {
-		return reading().entries(
-				new MapMessages.Page(this.operations.id(), (after != null) ? after.key() : null, PAGE_ENTRIES),
-				this.consistency);
+	final CompletableFuture<Result.Entries> page(@Nullable KeyValue after, boolean keysOnly) {
+		return reading().page(new MapMessages.Page(this.operations.id(), (after != null) ? after.key() : null,
+				MapMessages.pageEntries(after), keysOnly), this.consistency);
 	}
 
 	@Override

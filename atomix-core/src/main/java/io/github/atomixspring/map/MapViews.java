@@ -77,7 +77,11 @@ final class MapViews<K, V> {
 	 * this node might write otherwise.
 	 */
 	<T> Iterator<T> iterator(Function<KeyValue, T> decoding) {
-		return new PageIterator<>((last) -> this.map.await(this.calls.page(last)), this::remove, decoding);
+		return iterator(false, decoding);
+	}
+
+	private <T> Iterator<T> iterator(boolean keysOnly, Function<KeyValue, T> decoding) {
+		return new PageIterator<>((last) -> this.map.await(this.calls.page(last, keysOnly)), this::remove, decoding);
 	}
 
 	void remove(KeyValue entry) {
@@ -88,7 +92,7 @@ final class MapViews<K, V> {
 		return new LiveEntry(entry);
 	}
 
-	private K key(KeyValue entry) {
+	K key(KeyValue entry) {
 		return this.calls.keys().decodeKey(entry.key());
 	}
 
@@ -180,7 +184,7 @@ final class MapViews<K, V> {
 
 		@Override
 		public Iterator<K> iterator() {
-			return MapViews.this.iterator(MapViews.this::key);
+			return MapViews.this.iterator(true, MapViews.this::key);
 		}
 
 		@Override
@@ -240,11 +244,11 @@ final class MapViews<K, V> {
 	 */
 	private final class LiveEntry extends SimpleEntry<K, V> {
 
-		private final EncodedKey storedKey;
+		private final byte[] storedKey;
 
 		private LiveEntry(KeyValue entry) {
 			super(key(entry), value(entry));
-			this.storedKey = storedKey(entry);
+			this.storedKey = entry.key();
 		}
 
 		@Override
@@ -258,7 +262,8 @@ final class MapViews<K, V> {
 		}
 
 		private boolean write(V value, Condition condition) {
-			return MapViews.this.map.await(MapViews.this.calls.writeEntry(this.storedKey, value, condition)).updated();
+			EncodedKey key = MapViews.this.calls.keys().keyOf(this.storedKey);
+			return MapViews.this.map.await(MapViews.this.calls.writeEntry(key, value, condition)).updated();
 		}
 
 	}

@@ -98,7 +98,7 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	 * @return the entry, or null if the range is empty
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> edge(Range range, boolean last) {
-		return page(range, last, 1).thenApply(this::first);
+		return page(range, last, 1, false).thenApply(Result.Entries::entries).thenApply(this::first);
 	}
 
 	/**
@@ -132,14 +132,11 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	/**
 	 * Reads a page of a range.
 	 * @param descending whether to begin with the last entry
-	 * @return the entries
+	 * @param keysOnly whether the values may be left out
 	 */
-	CompletableFuture<List<KeyValue>> page(Range range, boolean descending) {
-		return page(range, descending, PAGE_ENTRIES);
-	}
-
-	private CompletableFuture<List<KeyValue>> page(Range range, boolean descending, int limit) {
-		return reading().entries(new NavigableMapMessages.RangePage(this.operations.id(), range, descending, limit),
+	CompletableFuture<Result.Entries> page(Range range, boolean descending, int limit, boolean keysOnly) {
+		return reading().page(
+				new NavigableMapMessages.RangePage(this.operations.id(), range, descending, limit, keysOnly),
 				consistency());
 	}
 

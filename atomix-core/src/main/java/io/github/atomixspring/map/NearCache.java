@@ -286,10 +286,10 @@ final class NearCache<K> {
 	/**
 	 * Takes a page of all entries.
 	 * @param loading the number of the loading
-	 * @param page the page; an empty one is the end
+	 * @param more whether another page may follow
 	 * @return whether the next page is wanted
 	 */
-	synchronized boolean load(long loading, List<KeyValue> page) {
+	synchronized boolean load(long loading, List<KeyValue> page, boolean more) {
 		Contents current = this.contents;
 		Set<Object> known = this.touched;
 		if (current.number != loading || known == null) {
@@ -306,7 +306,7 @@ final class NearCache<K> {
 				put(id, entry.value(), entry.version());
 			}
 		}
-		if (room && !page.isEmpty()) {
+		if (room && more) {
 			return true;
 		}
 		this.touched = null;

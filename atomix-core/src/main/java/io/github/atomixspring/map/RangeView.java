@@ -30,6 +30,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.internal.proxy.PageIterator;
 import org.jspecify.annotations.Nullable;
@@ -298,12 +299,18 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements Navigation<K, V
 	}
 
 	private <T> Iterator<T> iterator(Function<KeyValue, T> decoding) {
-		return new PageIterator<>((last) -> this.map.await(this.ranges.page(after(last), this.descending)),
+		return iterator(false, decoding);
+	}
+
+	private <T> Iterator<T> iterator(boolean keysOnly, Function<KeyValue, T> decoding) {
+		return new PageIterator<>(
+				(last) -> this.map
+					.await(this.ranges.page(after(last), this.descending, MapMessages.pageEntries(last), keysOnly)),
 				this.map.views()::remove, decoding);
 	}
 
 	Iterator<K> keyIterator() {
-		return iterator((entry) -> this.map.views().liveEntry(entry).getKey());
+		return iterator(true, this.map.views()::key);
 	}
 
 	private Range after(@Nullable KeyValue last) {

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.protocol.TreeMessages.Outcome;
@@ -48,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of the values
  */
 final class TreeCalls<V> implements AsyncDistributedTree<V> {
-
-	private static final int PAGE_ENTRIES = 500;
 
 	private final OperationChannel operations;
 
@@ -123,23 +122,20 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	private CompletableFuture<Map<String, TreeNode<V>>> children(String path, @Nullable String after,
 			ReadConsistency consistency, Map<String, TreeNode<V>> found) {
 		return this.operations
-			.query(new TreeMessages.Children(this.operations.id(), path, after, PAGE_ENTRIES), consistency,
-					TreeMessages.Listing.class)
+			.query(new TreeMessages.Children(this.operations.id(), path, after, MapMessages.pageEntries(after)),
+					consistency, TreeMessages.Listing.class)
 			.thenCompose((listing) -> {
 				if (!listing.exists()) {
 					throw new NoSuchPathException(
 							"There is no node " + path + " in the tree '" + this.operations.id().name() + "'");
 				}
-				List<KeyValue> children = listing.children();
-				if (children.isEmpty()) {
-					return CompletableFuture.completedFuture(found);
-				}
 				TreeNode<V> last = null;
-				for (KeyValue child : children) {
+				for (KeyValue child : listing.children()) {
 					last = toNode(child);
 					found.put(last.name(), last);
 				}
-				return children(path, Objects.requireNonNull(last).name(), consistency, found);
+				return (last == null || listing.last()) ? CompletableFuture.completedFuture(found)
+						: children(path, last.name(), consistency, found);
 			});
 	}
 

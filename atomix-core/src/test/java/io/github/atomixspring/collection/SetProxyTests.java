@@ -30,6 +30,7 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyTypeMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
@@ -175,6 +176,15 @@ class SetProxyTests {
 		assertThat(this.set.removeIf((element) -> element.endsWith("3"))).isFalse();
 		assertThat(this.other).hasSize(960);
 		assertThat(this.set.stream().filter((element) -> element.endsWith("1")).count()).isEqualTo(120);
+	}
+
+	@Test
+	void removalOfAFullPageIsSplit() {
+		this.set.addAll(IntStream.range(0, 6000).mapToObj("%0220d"::formatted).toList());
+		assertThat(this.set.removeIf((_) -> true)).isTrue();
+		assertThat(this.other).isEmpty();
+		assertThat(this.session.submitted(SetMessages.Remove.class))
+			.allMatch((part) -> MessageCodec.COMMAND.encode(part).length <= Command.MAX_BYTES);
 	}
 
 	@Test

@@ -396,8 +396,8 @@ class NearCacheTests {
 
 	private static NearCache<String> loaded(NearCache<String> cache, KeyValue... entries) {
 		long loading = cache.begin();
-		assertThat(cache.load(loading, List.of(entries))).isEqualTo(entries.length > 0);
-		assertThat(cache.load(loading, List.of())).isFalse();
+		assertThat(cache.load(loading, List.of(entries), entries.length > 0)).isEqualTo(entries.length > 0);
+		assertThat(cache.load(loading, List.of(), false)).isFalse();
 		return cache;
 	}
 
@@ -436,10 +436,10 @@ class NearCacheTests {
 		long loading = cache.begin();
 		cache.changed(written("a", 2, 12));
 		cache.changed(removed("b", 10));
-		assertThat(cache.load(loading, List.of(entry("a", 1, 11), entry("b", 1, 10), entry("c", 1, 9)))).isTrue();
+		assertThat(cache.load(loading, List.of(entry("a", 1, 11), entry("b", 1, 10), entry("c", 1, 9)), true)).isTrue();
 		assertThat(text(cache.find("c"))).isEqualTo("1@9");
 		assertThat(text(cache.find("d"))).isEqualTo("unknown");
-		assertThat(cache.load(loading, List.of())).isFalse();
+		assertThat(cache.load(loading, List.of(), false)).isFalse();
 		assertThat(text(cache.find("a"))).isEqualTo("2@12");
 		assertThat(text(cache.find("b"))).isEqualTo("absent");
 	}
@@ -493,7 +493,7 @@ class NearCacheTests {
 		cache.drop();
 		cache.settle();
 		long second = cache.begin();
-		assertThat(cache.load(first, List.of(entry("a", 1, 1)))).isFalse();
+		assertThat(cache.load(first, List.of(entry("a", 1, 1)), true)).isFalse();
 		assertThat(cache.isLoading(first)).isFalse();
 		assertThat(cache.isLoading(second)).isTrue();
 		assertThat(text(cache.find("a"))).isEqualTo("unknown");
@@ -509,13 +509,13 @@ class NearCacheTests {
 		assertThat(text(cache.find("a"))).isEqualTo("1@1");
 		NearCache<String> small = cache(1);
 		long loading = small.begin();
-		assertThat(small.load(loading, List.of(entry("a", 1, 1), entry("b", 1, 2)))).isFalse();
+		assertThat(small.load(loading, List.of(entry("a", 1, 1), entry("b", 1, 2)), true)).isFalse();
 		assertThat(text(small.find("b"))).isEqualTo("unknown");
 		NearCache<String> fed = cache(1);
 		long other = fed.begin();
 		fed.changed(written("a", 1, 1));
 		fed.changed(written("b", 1, 2));
-		assertThat(fed.load(other, List.of())).isFalse();
+		assertThat(fed.load(other, List.of(), false)).isFalse();
 		assertThat(text(fed.find("b"))).isEqualTo("unknown");
 	}
 

@@ -128,7 +128,7 @@ class TreeProxyTests {
 		Map<String, TreeNode<String>> children = this.other.getChildren("/");
 		assertThat(children).hasSize(1200);
 		children.forEach((name, node) -> assertThat("v" + name.substring(1)).isEqualTo(node.value()));
-		assertThat(this.otherSession.queried()).hasSizeGreaterThan(2);
+		assertThat(this.otherSession.queried()).hasSize(2);
 	}
 
 	@Test

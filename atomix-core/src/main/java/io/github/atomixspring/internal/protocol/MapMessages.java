@@ -32,7 +32,20 @@ public final class MapMessages {
 	 */
 	public static final int MAX_ANSWER_BYTES = 1 << 20;
 
+	private static final int FIRST_PAGE_ENTRIES = 1000;
+
+	private static final int PAGE_ENTRIES = 5000;
+
 	private MapMessages() {
+	}
+
+	/**
+	 * Returns how many entries an iteration asks for. Its first page is smaller, because
+	 * the caller may only want a few entries.
+	 * @param after where the page before has ended, or null for the first page
+	 */
+	public static int pageEntries(@Nullable Object after) {
+		return (after != null) ? PAGE_ENTRIES : FIRST_PAGE_ENTRIES;
 	}
 
 	/**
@@ -199,17 +212,22 @@ public final class MapMessages {
 	}
 
 	/**
-	 * Reads a page of entries in the order of their keys. Answers {@link Result.Entries};
-	 * an empty page is the end. A page ends early at {@link #MAX_ANSWER_BYTES}.
+	 * Reads a page of entries in the order of their keys. Answers {@link Result.Entries}.
+	 * A page ends early at {@link #MAX_ANSWER_BYTES}.
 	 *
 	 * @param target the map
 	 * @param after the key before the page, or null for the first page
 	 * @param limit the largest number of entries
+	 * @param keysOnly whether the values may be left out
 	 */
 	@Kind(6)
-	public record Page(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
+	public record Page(PrimitiveId target, byte @Nullable [] after, int limit, boolean keysOnly) implements Query {
 		public Page {
 			RequiredFields.check(target);
+		}
+
+		public Page(PrimitiveId target, byte @Nullable [] after, int limit) {
+			this(target, after, limit, false);
 		}
 
 	}

@@ -145,8 +145,7 @@ public final class MultimapMessages {
 
 	/**
 	 * Reads a page of entries in the order of their keys and then of their values.
-	 * Answers {@link Result.Entries}; an empty page is the end. A page ends early at a
-	 * limit of bytes.
+	 * Answers {@link Result.Entries}. A page ends early at a limit of bytes.
 	 *
 	 * @param target the multimap
 	 * @param after the entry before the page, or null for the first page; with the
@@ -170,8 +169,7 @@ public final class MultimapMessages {
 
 	/**
 	 * Reads a page of keys in their order. Answers {@link Result.Entries} with no values
-	 * and the numbers of values as versions; an empty page is the end. A page ends early
-	 * at a limit of bytes.
+	 * and the numbers of values as versions. A page ends early at a limit of bytes.
 	 *
 	 * @param target the multimap
 	 * @param after the key before the page, or null for the first page

@@ -65,18 +65,23 @@ public final class NavigableMapMessages {
 	}
 
 	/**
-	 * Reads the first or last entries of a range. Answers {@link Result.Entries}; an
-	 * empty answer is the end. An answer ends early at
-	 * {@link MapMessages#MAX_ANSWER_BYTES}.
+	 * Reads the first or last entries of a range. Answers {@link Result.Entries}. An
+	 * answer ends early at {@link MapMessages#MAX_ANSWER_BYTES}.
 	 *
 	 * @param target the map
 	 * @param descending whether to begin with the last entry
 	 * @param limit the largest number of entries
+	 * @param keysOnly whether the values may be left out
 	 */
 	@Kind(50)
-	public record RangePage(PrimitiveId target, Range range, boolean descending, int limit) implements Query {
+	public record RangePage(PrimitiveId target, Range range, boolean descending, int limit,
+			boolean keysOnly) implements Query {
 		public RangePage {
 			RequiredFields.check(target, range);
+		}
+
+		public RangePage(PrimitiveId target, Range range, boolean descending, int limit) {
+			this(target, range, descending, limit, false);
 		}
 
 	}

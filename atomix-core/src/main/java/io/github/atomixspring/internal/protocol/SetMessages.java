@@ -131,8 +131,8 @@ public final class SetMessages {
 
 	/**
 	 * Reads a page of elements in the order of their bytes. Answers
-	 * {@link Result.Entries} with the elements as keys; an empty page is the end. A page
-	 * ends early at a limit of bytes.
+	 * {@link Result.Entries} with the elements as keys. A page ends early at a limit of
+	 * bytes.
 	 *
 	 * @param target the set
 	 * @param after the element before the page, or null for the first page

@@ -121,8 +121,7 @@ public final class TreeMessages {
 
 	/**
 	 * Reads children of a node, in the order of the bytes of their names. Answers
-	 * {@link Listing}; an empty one is the end. An answer ends early at
-	 * {@link MapMessages#MAX_ANSWER_BYTES}.
+	 * {@link Listing}. An answer ends early at {@link MapMessages#MAX_ANSWER_BYTES}.
 	 *
 	 * @param target the tree
 	 * @param path the path of the node, or of the root
@@ -183,9 +182,11 @@ public final class TreeMessages {
 	 *
 	 * @param exists whether there is such a node
 	 * @param children the children, with their whole paths as keys
+	 * @param last whether no child follows. A member of 2233761d does not say so, and
+	 * ends with an empty listing
 	 */
 	@Kind(51)
-	public record Listing(boolean exists, List<KeyValue> children) implements Result {
+	public record Listing(boolean exists, List<KeyValue> children, boolean last) implements Result {
 		public Listing {
 			children = List.copyOf(children);
 		}

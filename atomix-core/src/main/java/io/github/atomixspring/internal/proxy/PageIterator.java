@@ -17,12 +17,12 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.util.Iterator;
-import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageIterator<T> implements Iterator<T> {
 
-	private final Function<@Nullable KeyValue, List<KeyValue>> pages;
+	private final Function<@Nullable KeyValue, Result.Entries> pages;
 
 	private final Consumer<KeyValue> removal;
 
@@ -42,26 +42,33 @@ public final class PageIterator<T> implements Iterator<T> {
 
 	private @Nullable KeyValue last;
 
+	private boolean mayHaveMore;
+
 	private boolean removable;
 
 	/**
 	 * Creates an iterator and reads the first page.
-	 * @param pages returns the page after an entry, or the first one for null; an empty
-	 * page is the end
+	 * @param pages returns the page after an entry, or the first one for null
 	 * @param removal removes an entry
 	 */
-	public PageIterator(Function<@Nullable KeyValue, List<KeyValue>> pages, Consumer<KeyValue> removal,
+	public PageIterator(Function<@Nullable KeyValue, Result.Entries> pages, Consumer<KeyValue> removal,
 			Function<KeyValue, T> decoding) {
 		this.pages = pages;
 		this.removal = removal;
 		this.decoding = decoding;
-		this.page = pages.apply(null).iterator();
+		this.page = readPage();
+	}
+
+	private Iterator<KeyValue> readPage() {
+		Result.Entries answer = this.pages.apply(this.last);
+		this.mayHaveMore = answer.mayHaveMore();
+		return answer.entries().iterator();
 	}
 
 	@Override
 	public boolean hasNext() {
-		if (!this.page.hasNext() && this.last != null) {
-			this.page = this.pages.apply(this.last).iterator();
+		if (!this.page.hasNext() && this.mayHaveMore) {
+			this.page = readPage();
 		}
 		return this.page.hasNext();
 	}

@@ -90,7 +90,7 @@ abstract class CellService extends PublishingService {
 				bytes += entry.size();
 			}
 		}
-		return new Result.Entries(entries, otherForm ? stored : null);
+		return new Result.Entries(entries, otherForm ? stored : null, null);
 	}
 
 	@Override

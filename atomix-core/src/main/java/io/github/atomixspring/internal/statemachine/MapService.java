@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableMap;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -97,29 +95,16 @@ class MapService extends CellService {
 				.anyMatch(ValueFormat.anyFormOf(contains.value(), context.level())));
 			case MapMessages.Page page -> {
 				byte[] after = page.after();
-				yield page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit());
+				yield page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit(),
+						page.keysOnly());
 			}
 			default -> unsupported(query);
 		};
 	}
 
-	/**
-	 * Returns a page of entries, which ends early if it reaches the size limit of an
-	 * answer.
-	 * @param limit the largest number of entries
-	 */
-	static Result.Entries page(Iterable<Cell> cells, int limit) {
-		List<KeyValue> entries = new ArrayList<>();
-		int bytes = 0;
-		for (Cell cell : cells) {
-			if (entries.size() >= Math.max(1, limit) || bytes >= MapMessages.MAX_ANSWER_BYTES) {
-				break;
-			}
-			KeyValue entry = entry(cell);
-			entries.add(entry);
-			bytes += entry.size();
-		}
-		return new Result.Entries(entries);
+	static Result.Entries page(Iterable<Cell> cells, int limit, boolean keysOnly) {
+		return Pages.first(cells, limit, (cell) -> keysOnly
+				? new KeyValue(cell.key().content(), Bytes.EMPTY.content(), cell.version()) : entry(cell));
 	}
 
 	static KeyValue entry(Cell cell) {

@@ -328,27 +328,19 @@ final class MultimapService extends PublishingService {
 				break;
 			}
 			for (Entry entry : inOrder(ofKey.getValue(), same ? after : null)) {
-				if (entries.size() >= Math.max(1, page.limit()) || bytes >= MAX_BYTES) {
-					return new Result.Entries(entries);
+				if (!Pages.hasRoom(entries, bytes, page.limit())) {
+					return new Result.Entries(entries, null, false);
 				}
 				entries.add(new KeyValue(entry.key.content(), entry.value.content(), entry.position));
 				bytes += entry.key.length() + entry.value.length();
 			}
 		}
-		return new Result.Entries(entries);
+		return new Result.Entries(entries, null, true);
 	}
 
 	private static Result keys(Map<Bytes, ValuesOfKey> keys, int limit) {
-		List<KeyValue> entries = new ArrayList<>();
-		int bytes = 0;
-		for (Map.Entry<Bytes, ValuesOfKey> ofKey : keys.entrySet()) {
-			if (entries.size() >= Math.max(1, limit) || bytes >= MAX_BYTES) {
-				break;
-			}
-			entries.add(new KeyValue(ofKey.getKey().content(), NOTHING, ofKey.getValue().byValue.size()));
-			bytes += ofKey.getKey().length();
-		}
-		return new Result.Entries(entries);
+		return Pages.first(keys.entrySet(), limit,
+				(ofKey) -> new KeyValue(ofKey.getKey().content(), NOTHING, ofKey.getValue().byValue.size()));
 	}
 
 	@Override

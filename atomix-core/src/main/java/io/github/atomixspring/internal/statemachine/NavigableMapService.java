@@ -66,7 +66,7 @@ final class NavigableMapService extends MapService {
 	Result read(Query query, Context context) {
 		if (query instanceof NavigableMapMessages.RangePage page) {
 			NavigableMap<Bytes, Cell> view = view(page.range());
-			return page((page.descending() ? view.descendingMap() : view).values(), page.limit());
+			return page((page.descending() ? view.descendingMap() : view).values(), page.limit(), page.keysOnly());
 		}
 		if (query instanceof NavigableMapMessages.RangeSize size) {
 			return new Result.Number(view(size.range()).size());

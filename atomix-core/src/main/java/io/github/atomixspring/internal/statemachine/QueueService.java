@@ -407,16 +407,8 @@ final class QueueService extends PublishingService {
 	}
 
 	private Result page(long after, int limit) {
-		List<KeyValue> page = new ArrayList<>();
-		int bytes = 0;
-		for (Element element : this.elements.tailMap(after, false).values()) {
-			if (page.size() >= Math.max(1, limit) || bytes >= MAX_PAGE_BYTES) {
-				break;
-			}
-			page.add(new KeyValue(NOTHING, element.content, element.position));
-			bytes += element.content.length;
-		}
-		return new Result.Entries(page);
+		return Pages.first(this.elements.tailMap(after, false).values(), limit,
+				(element) -> new KeyValue(NOTHING, element.content, element.position));
 	}
 
 	@Override

@@ -112,8 +112,8 @@ final class SetService extends CellService {
 			case SetMessages.Size _ -> new Result.Number(map.size());
 			case SetMessages.Page page -> {
 				byte[] after = page.after();
-				yield MapService.page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(),
-						page.limit());
+				yield Pages.first(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit(),
+						MapService::entry);
 			}
 			default -> unsupported(query);
 		};

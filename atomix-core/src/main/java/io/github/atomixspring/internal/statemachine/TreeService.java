@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -152,7 +151,7 @@ final class TreeService extends CellService {
 
 	private Result children(String path, @Nullable String after, int limit) {
 		if (!exists(path)) {
-			return new TreeMessages.Listing(false, List.of());
+			return new TreeMessages.Listing(false, List.of(), true);
 		}
 		String prefix = prefix(path);
 		byte[] prefixBytes = key(prefix).content();
@@ -161,8 +160,7 @@ final class TreeService extends CellService {
 		int bytes = 0;
 		Map.Entry<Bytes, Cell> next = (after != null) ? map.higherEntry(key(prefix + after))
 				: map.ceilingEntry(key(prefix));
-		while (next != null && next.getKey().startsWith(prefixBytes) && children.size() < Math.max(1, limit)
-				&& bytes < MapMessages.MAX_ANSWER_BYTES) {
+		while (next != null && next.getKey().startsWith(prefixBytes)) {
 			byte[] found = next.getKey().content();
 			int end = nameEnd(found, prefixBytes.length);
 			if (end < found.length) {
@@ -170,12 +168,15 @@ final class TreeService extends CellService {
 				next = map.ceilingEntry(afterDescendants(found, end));
 				continue;
 			}
+			if (!Pages.hasRoom(children, bytes, limit)) {
+				return new TreeMessages.Listing(true, children, false);
+			}
 			KeyValue child = MapService.entry(next.getValue());
 			children.add(child);
 			bytes += child.size();
 			next = map.higherEntry(next.getKey());
 		}
-		return new TreeMessages.Listing(true, children);
+		return new TreeMessages.Listing(true, children, true);
 	}
 
 	private static int nameEnd(byte[] path, int from) {

@@ -127,7 +127,7 @@ class MessagesTests {
 		if (type == long.class || type == Long.class) {
 			return this.random.nextBoolean() ? this.random.nextLong() : this.random.nextInt(100);
 		}
-		if (type == boolean.class) {
+		if (type == boolean.class || type == Boolean.class) {
 			return this.random.nextBoolean();
 		}
 		if (type == String.class) {

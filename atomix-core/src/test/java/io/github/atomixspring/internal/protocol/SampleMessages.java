@@ -103,7 +103,7 @@ final class SampleMessages {
 		if (type == long.class || type == Long.class) {
 			return number * -10_000_000_000L;
 		}
-		if (type == boolean.class) {
+		if (type == boolean.class || type == Boolean.class) {
 			return this.full;
 		}
 		if (type == String.class) {

@@ -33,6 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.protocol.Command;
@@ -67,6 +68,8 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	private final FakeCluster cluster;
 
 	private final String node;
+
+	private volatile UnaryOperator<Result> answers = UnaryOperator.identity();
 
 	private volatile Scheduler scheduler = Scheduler.system("test");
 
@@ -121,6 +124,13 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 	public FakeSession withTransport(Executor executor) {
 		this.transport = executor;
 		return this;
+	}
+
+	/**
+	 * Changes the answers to queries, as a member of another release would give them.
+	 */
+	void changeAnswers(UnaryOperator<Result> change) {
+		this.answers = change;
 	}
 
 	/**
@@ -427,7 +437,7 @@ public final class FakeSession implements PrimitiveSession, CallerContext.Provid
 		CompletableFuture<Result> future = new CompletableFuture<>();
 		send(() -> {
 			this.unsent.remove(future);
-			Result result = this.cluster.read(query);
+			Result result = this.answers.apply(this.cluster.read(query));
 			deliver(() -> complete(future, result));
 		}, future);
 		return future;
