@@ -310,6 +310,17 @@ final class PrimitiveRegistry {
 	}
 
 	/**
+	 * Lets all instances send their last commands.
+	 */
+	void beforeStop() {
+		for (Instance instance : this.instances.values()) {
+			if (instance.get() instanceof AbstractPrimitive open) {
+				open.beforeStop();
+			}
+		}
+	}
+
+	/**
 	 * Closes all instances and refuses to make others.
 	 */
 	void close() {

@@ -49,4 +49,37 @@ public interface PermitSource {
 	 */
 	Executor callbacks();
 
+	/**
+	 * Returns the credit that all limiters of this node with one rate share.
+	 * @param maxEntries the size of the map from which on no name is added
+	 */
+	Credit credit(int limit, long periodMillis, int maxEntries);
+
+	/**
+	 * Lets calls that are far from their limit pass before they are counted.
+	 */
+	interface Credit {
+
+		/**
+		 * Lets a call pass if its name has credit. This neither blocks nor runs
+		 * callbacks.
+		 * @return whether the call has its permit
+		 */
+		boolean tryPass(long key);
+
+		/**
+		 * Takes note that permits of a name were just asked for. Only this begins a
+		 * credit.
+		 */
+		void asked(long key);
+
+		/**
+		 * Returns a future that completes, on an internal thread, once the cluster has
+		 * counted the calls of a name that have passed so far. It fails if that is in
+		 * doubt.
+		 */
+		CompletableFuture<Void> whenCounted(long key);
+
+	}
+
 }

@@ -33,6 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record RateSlots(List<Slot> list) {
 
+	/** The name of the map with the entries. */
+	public static final String MAP = "atomix:rate-windows";
+
+	/** Below this limit, no call passes before it is counted. */
+	public static final int MIN_LIMIT_FOR_CREDIT = 100;
+
 	/** Into how many slots a limit is divided. */
 	public static final int SLOTS = 20;
 

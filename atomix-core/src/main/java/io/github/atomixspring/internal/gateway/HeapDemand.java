@@ -95,6 +95,13 @@ record HeapDemand(Purpose purpose, long bytes) {
 			boolean isNew = storedLength(target, BigInteger.valueOf(take.key()).toByteArray(), state) < 0;
 			return isNew ? new HeapDemand(Purpose.JOBS_AND_LIMITS, 2 * Footprint.ENTRY) : NOTHING;
 		}
+		if (command instanceof MapMessages.ReportCalls report) {
+			return new HeapDemand(Purpose.JOBS_AND_LIMITS,
+					Footprint.ENTRY * report.keys()
+						.stream()
+						.filter((key) -> storedLength(target, BigInteger.valueOf(key).toByteArray(), state) < 0)
+						.count());
+		}
 		if (command instanceof CounterMapMessages.Add add) {
 			return (storedLength(target, add.key(), state) >= 0) ? NOTHING : null;
 		}

@@ -46,10 +46,10 @@ public sealed interface Command extends Operation
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
 		TaskMessages.Leave, TaskMessages.Excuse, TaskMessages.SetAside, TaskControlMessages.Add,
 		TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause, TaskControlMessages.Import,
-		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, TransactionMessages.Fenced,
-		TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead, TaskSurveyMessages.Forget,
-		TaskGroupMessages.Submit, TaskGroupMessages.Forward, TaskGroupMessages.Import, TaskGroupMessages.Consume,
-		TaskGroupMessages.CancelAll, TaskGroupMessages.Pause, TaskGroupMessages.Resume {
+		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, MapMessages.ReportCalls,
+		TransactionMessages.Fenced, TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead,
+		TaskSurveyMessages.Forget, TaskGroupMessages.Submit, TaskGroupMessages.Forward, TaskGroupMessages.Import,
+		TaskGroupMessages.Consume, TaskGroupMessages.CancelAll, TaskGroupMessages.Pause, TaskGroupMessages.Resume {
 
 	/**
 	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.

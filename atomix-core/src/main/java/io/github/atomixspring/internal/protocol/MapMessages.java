@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.BitSet;
 import java.util.List;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -145,6 +146,55 @@ public final class MapMessages {
 		@Override
 		public int level() {
 			return FeatureLevel.RATE_PERMITS;
+		}
+
+	}
+
+	/**
+	 * Counts the calls that have passed a rate limit on credit, and renews that credit.
+	 * Answers {@link Result.Values} with one bit set: the buckets that have no credit.
+	 *
+	 * @param target the map
+	 * @param holder the random id of the sender
+	 * @param number grows with each report of the holder
+	 * @param passed how many calls the holder has ever passed on credit
+	 * @param keys the names of the last of those calls, back to the first one that no
+	 * answer has confirmed
+	 * @param avoided the bit set of the buckets in which the holder passes no call before
+	 * it has the answer
+	 * @param last whether the holder wants no more credit, and avoids all buckets
+	 * @see TakePermits
+	 */
+	@Kind(376)
+	public record ReportCalls(PrimitiveId target, long holder, long number, int limit, long period, long passed,
+			List<Long> keys, byte[] avoided, boolean last, int maxEntries, long wallMillis) implements Command {
+
+		/** For how many milliseconds after a report was sent its answer gives credit. */
+		public static final long CREDIT_MILLIS = 2000;
+
+		/** How many calls a holder may have that are not counted yet. */
+		public static final int MAX_KEYS = 1024;
+
+		/** Into how many buckets the names are divided. */
+		public static final int BUCKETS = 4096;
+
+		public ReportCalls {
+			RequiredFields.check(target, keys, avoided);
+		}
+
+		public static BitSet allBuckets() {
+			BitSet buckets = new BitSet();
+			buckets.set(0, BUCKETS);
+			return buckets;
+		}
+
+		public static int bucket(long key) {
+			return Math.floorMod(key, BUCKETS);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.RATE_CREDIT;
 		}
 
 	}

@@ -66,6 +66,8 @@ final class Cells {
 
 	private @Nullable Watcher watcher;
 
+	private @Nullable BusyNames busyNames;
+
 	Cells(PublishingService service) {
 		this.service = service;
 	}
@@ -98,7 +100,21 @@ final class Cells {
 			if (this.watcher != null) {
 				this.watcher.counted(cell, sign);
 			}
+			if (this.busyNames != null) {
+				this.busyNames.counted(cell, sign);
+			}
 		}
+	}
+
+	/**
+	 * Returns an index of these cells as names of rate limits, which the first call
+	 * builds.
+	 */
+	BusyNames busyNames() {
+		if (this.busyNames == null) {
+			this.busyNames = new BusyNames(this.cells.values());
+		}
+		return this.busyNames;
 	}
 
 	/**

@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -47,6 +48,9 @@ class MapService extends CellService {
 	@Override
 	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof MapMessages.Update update) {
+			if (RateCredits.isOverdrawnBy(update, cells(), context)) {
+				return ErrorCode.LIMIT.failure("The last permits of a rate limit are held back for other instances");
+			}
 			return cells().update(resolve(KeyForms.at(forms, 0, update.key())), update.value(),
 					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
@@ -68,6 +72,9 @@ class MapService extends CellService {
 		}
 		if (command instanceof MapMessages.TakePermits take && id().type() == PrimitiveType.MAP.code()) {
 			return RateWindows.take(cells(), take, context);
+		}
+		if (command instanceof MapMessages.ReportCalls report && id().type() == PrimitiveType.MAP.code()) {
+			return RateCredits.report(cells(), report, context);
 		}
 		return unsupported(command);
 	}

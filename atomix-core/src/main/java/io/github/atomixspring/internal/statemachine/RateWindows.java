@@ -21,9 +21,11 @@ import java.util.Objects;
 
 import io.github.atomixspring.internal.bridge.RateSlots;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.MapMessages.ReportCalls;
 import io.github.atomixspring.internal.protocol.MapMessages.TakePermits;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hands out the permits of rate limits. A name is an entry with {@link RateSlots}, and a
@@ -40,20 +42,14 @@ final class RateWindows {
 
 	static Result take(Cells cells, TakePermits take, Context context) {
 		long period = take.period();
-		if (take.key() >= 0 || take.wanted() <= 0 || take.limit() <= 0 || period <= 0 || period > MAX_PERIOD) {
+		if (take.key() >= 0 || take.wanted() <= 0 || take.limit() <= 0 || !isPeriod(period)) {
 			return ErrorCode.ILLEGAL.failure("The key, the permits or the period of a rate limit are out of range");
 		}
-		Bytes key = key(take.key());
-		Cell stored = cells.map().get(key);
-		if (stored == null && cells.map().size() >= take.maxEntries()) {
+		if (cells.map().size() >= take.maxEntries() && !cells.map().containsKey(key(take.key()))) {
 			return new Result.Number(0);
 		}
-		RateSlots slots;
-		try {
-			slots = RateSlots.decode((stored != null) ? stored.value() : null)
-				.withoutExpired((timer) -> cells.map().containsKey(timerKey(period, timer)));
-		}
-		catch (IllegalArgumentException ex) {
+		RateSlots slots = running(cells, take);
+		if (slots == null) {
 			return ErrorCode.ILLEGAL.failure("The entry " + take.key() + " is not that of a rate limit");
 		}
 		long room = take.limit() - slots.total();
@@ -62,11 +58,61 @@ final class RateWindows {
 			long left = Objects.requireNonNull(cells.map().get(timerKey(period, next))).deadline() - context.time();
 			return new Result.Number(-Math.max(1, Math.min(period, left)));
 		}
+		room -= RateCredits.heldBack(cells, take.key(), take.limit(), period, context);
+		if (room <= 0) {
+			return new Result.Number(-Math.min(period, ReportCalls.CREDIT_MILLIS / 2));
+		}
 		int permits = (int) Math.min(take.wanted(), room);
-		slots = slots.plus(permits, currentTimer(cells, take, context), RateSlots.capacity(take.limit()));
-		// Replicated time is rounded down to milliseconds.
-		cells.put(key, slots.encode(), period + 1, context);
+		add(cells, take, slots, permits, context);
 		return new Result.Number(permits);
+	}
+
+	/**
+	 * Counts permits that were already used, whatever the limit and the size of the map
+	 * are.
+	 */
+	static void count(Cells cells, TakePermits used, Context context) {
+		RateSlots slots = running(cells, used);
+		// No permit can be taken from an entry that is not that of a rate limit.
+		if (slots != null) {
+			add(cells, used, slots, used.wanted(), context);
+		}
+	}
+
+	static boolean isPeriod(long period) {
+		return period > 0 && period <= MAX_PERIOD;
+	}
+
+	/**
+	 * Returns the slots in a value, or null if it is not that of a name.
+	 */
+	static @Nullable RateSlots decode(byte @Nullable [] value) {
+		try {
+			return RateSlots.decode(value);
+		}
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Returns the number in the key of a name, or zero if it is another key.
+	 */
+	static long name(byte[] key) {
+		return (key.length > 0 && key.length <= Long.BYTES && key[0] < 0) ? new BigInteger(key).longValue() : 0;
+	}
+
+	private static @Nullable RateSlots running(Cells cells, TakePermits take) {
+		Cell stored = cells.map().get(key(take.key()));
+		RateSlots slots = decode((stored != null) ? stored.value() : null);
+		return (slots != null)
+				? slots.withoutExpired((timer) -> cells.map().containsKey(timerKey(take.period(), timer))) : null;
+	}
+
+	private static void add(Cells cells, TakePermits take, RateSlots slots, int permits, Context context) {
+		RateSlots more = slots.plus(permits, currentTimer(cells, take, context), RateSlots.capacity(take.limit()));
+		// Replicated time is rounded down to milliseconds.
+		cells.put(key(take.key()), more.encode(), take.period() + 1, context);
 	}
 
 	/**

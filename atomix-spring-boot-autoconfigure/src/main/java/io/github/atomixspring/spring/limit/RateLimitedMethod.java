@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
-import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -141,11 +140,7 @@ final class RateLimitedMethod {
 			pass.accept(new PassedLimit(request, null, unasked));
 			return;
 		}
-		// The answer for an earlier limit asks the next one, and that for a reactive
-		// result calls the method. Neither may happen on an internal thread.
-		boolean awaited = passed.size() + 1 == requests.size()
-				&& this.method.guarded().resultKind() != ResultKind.REACTIVE;
-		CompletableFuture<RateReservation> asked = request.reserve(awaited);
+		CompletableFuture<RateReservation> asked = request.reserve();
 		answer.whenComplete((_, _) -> asked.cancel(true));
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
@@ -262,9 +257,9 @@ final class RateLimitedMethod {
 					: this.limit.bypass().beforeRequest();
 		}
 
-		CompletableFuture<RateReservation> reserve(boolean awaited) {
+		CompletableFuture<RateReservation> reserve() {
 			return this.limiter.reserve(this.name, this.rate, this.limit.maxWait(),
-					(this.earlier != null) ? this.earlier.reservation() : null, awaited);
+					(this.earlier != null) ? this.earlier.reservation() : null);
 		}
 
 	}

@@ -40,7 +40,9 @@ import org.springframework.util.Assert;
 /**
  * Limits the rate of calls across the whole cluster, separately for each name. A limiter
  * fetches a block of permits only when it has none left, so each limiter adds at most one
- * block to the {@link Rate}. Create it once, and share it between threads.
+ * block to the {@link Rate}. A call that is far from its limit may get its permit at
+ * once, and is then counted in the background. Create a limiter once, and share it
+ * between threads.
  * <p>
  * Inject the beans {@code Atomix} and {@link NameBudget}, and create the limiter with
  * {@code new RateLimiter(atomix, Rate.of(limit, period), budget)}.
@@ -121,7 +123,7 @@ public final class RateLimiter {
 		this.maxCaches = maxCaches;
 		this.scheduler = Schedulers.of(atomix);
 		this.swept = this.scheduler.nanoTime();
-		this.window = new SlidingWindow(atomix, rate.period(), budget);
+		this.window = new SlidingWindow(atomix, rate, budget);
 		this.rate = rate;
 		this.period = rate.period().toNanos();
 		this.pause = Math.max(MIN_PAUSE, Math.min(MAX_PAUSE, this.period / POLLS_PER_PERIOD));
@@ -167,7 +169,7 @@ public final class RateLimiter {
 	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateReservation> reserve(String name, Duration maxWait) {
-		return reserve(name, this.rate, maxWait, null, false);
+		return reserve(name, this.rate, maxWait, null);
 	}
 
 	/**
@@ -181,18 +183,16 @@ public final class RateLimiter {
 	 * @return a future of the new reservation, as from {@link #reserve}
 	 */
 	public CompletableFuture<RateReservation> renew(String name, RateReservation reservation, Duration maxWait) {
-		return reserve(name, this.rate, maxWait, reservation, false);
+		return reserve(name, this.rate, maxWait, reservation);
 	}
 
 	/**
 	 * Reserves a permit, or renews one.
 	 * @param ofCall the rate that applies to this call, with the period of this limiter
 	 * @param earlier the reservation to renew, or null
-	 * @param awaited whether the answer only wakes a blocked thread, so that it needs no
-	 * thread for callbacks
 	 */
 	CompletableFuture<RateReservation> reserve(String name, Rate ofCall, Duration maxWait,
-			@Nullable RateReservation earlier, boolean awaited) {
+			@Nullable RateReservation earlier) {
 		RateReservation.Permit old = (earlier != null) ? earlier.take() : null;
 		if (old != null && this.scheduler.nanoTime() - old.granted() < this.period / FRESH_PART) {
 			return CompletableFuture.completedFuture(new RateReservation(RateDecision.PERMITTED, old));
@@ -200,7 +200,7 @@ public final class RateLimiter {
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
 		CacheKey key = new CacheKey(this.window.key(name), ofCall);
-		Waiter waiter = new Waiter(!maxWait.isZero(), awaited);
+		Waiter waiter = new Waiter(!maxWait.isZero());
 		PermitCache cache;
 		boolean first;
 		synchronized (this.caches) {
@@ -210,6 +210,9 @@ public final class RateLimiter {
 				giveBack(cache, old.fetched(), false);
 			}
 			RateReservation permit = (cache.waiters.isEmpty()) ? poll(cache) : null;
+			if (permit == null && old == null && cache.waiters.isEmpty()) {
+				permit = takeOnCredit(cache);
+			}
 			if (permit != null) {
 				return CompletableFuture.completedFuture(permit);
 			}
@@ -284,6 +287,17 @@ public final class RateLimiter {
 		}
 		cache.permits--;
 		return grant(cache, cache.fetched);
+	}
+
+	private @Nullable RateReservation takeOnCredit(PermitCache cache) {
+		if (!this.window.takeOnCredit(cache.key.entry(), cache.key.rate().limit())) {
+			return null;
+		}
+		long now = this.scheduler.nanoTime();
+		cache.forgetDemandUnlessBusy(now);
+		cache.decision = RateDecision.PERMITTED;
+		cache.refilled = now;
+		return grant(cache, now);
 	}
 
 	private RateReservation grant(PermitCache cache, long fetched) {
@@ -375,10 +389,8 @@ public final class RateLimiter {
 		int wanted;
 		boolean exhausted;
 		synchronized (this.caches) {
-			if (!cache.isBusy(this.scheduler.nanoTime())) {
-				cache.demand = 0;
-			}
 			cache.fetched = this.scheduler.nanoTime();
+			cache.forgetDemandUnlessBusy(cache.fetched);
 			wanted = nextBlockSize(cache.key.rate(), cache.demand);
 			exhausted = !cache.decision.isPermitted() && age(cache) < cache.decision.retryAfter().toNanos();
 		}
@@ -428,16 +440,12 @@ public final class RateLimiter {
 			DelayedTasks.schedule(this.scheduler, Duration.ofNanos((block.permits() > 0) ? 0 : this.pause),
 					() -> refill(name, cache));
 		}
-		Runnable answers = () -> answered.forEach((waiter, reservation) -> {
-			if (!waiter.answer.complete(reservation)) {
-				reservation.giveBack();
-			}
-		});
-		if (answered.keySet().stream().allMatch((waiter) -> waiter.awaited)) {
-			answers.run();
-		}
-		else {
-			this.window.callbacks().execute(answers);
+		if (!answered.isEmpty()) {
+			this.window.callbacks().execute(() -> answered.forEach((waiter, reservation) -> {
+				if (!waiter.answer.complete(reservation)) {
+					reservation.giveBack();
+				}
+			}));
 		}
 	}
 
@@ -507,6 +515,12 @@ public final class RateLimiter {
 			this.key = key;
 		}
 
+		void forgetDemandUnlessBusy(long now) {
+			if (!isBusy(now)) {
+				this.demand = 0;
+			}
+		}
+
 		boolean isBusy(long now) {
 			return now - this.refilled <= BUSY_INTERVAL * Math.max(1, Math.min(this.demand, MAX_BUSY_INTERVALS));
 		}
@@ -520,8 +534,6 @@ public final class RateLimiter {
 
 		private final CompletableFuture<RateReservation> answer = new CompletableFuture<>();
 
-		private final boolean awaited;
-
 		/** Whether it goes on waiting when the cluster has no permit. */
 		private boolean keepsWaiting;
 
@@ -530,9 +542,8 @@ public final class RateLimiter {
 		 */
 		private boolean awaitsNextRefill;
 
-		Waiter(boolean keepsWaiting, boolean awaited) {
+		Waiter(boolean keepsWaiting) {
 			this.keepsWaiting = keepsWaiting;
-			this.awaited = awaited;
 		}
 
 	}

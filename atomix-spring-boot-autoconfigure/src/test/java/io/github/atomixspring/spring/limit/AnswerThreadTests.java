@@ -53,13 +53,12 @@ class AnswerThreadTests {
 	});
 
 	@Test
-	void onlyABlockedCallerIsAnsweredWithoutTheCallbackExecutor(@TempDir Path directory) {
+	void answersComeFromTheCallbackExecutor(@TempDir Path directory) {
 		try (AtomixReplica node = node(directory)) {
 			SharedNode.contextRunner(node).withBean(Search.class).run((context) -> {
 				Search search = context.getBean(Search.class);
 				RateLimiter limiter = new RateLimiter(node, Rate.of(10, Duration.ofHours(1)));
 				// The first call of a limiter also reads the permits of the first format.
-				search.blocking();
 				search.reactive().block();
 				limiter.tryAcquire("api", Duration.ZERO).join();
 				List<CompletableFuture<?>> stages;
@@ -67,7 +66,7 @@ class AnswerThreadTests {
 				try {
 					stages = List.of(search.reactive().toFuture(), limiter.tryAcquire("api", Duration.ZERO));
 					// Its answer comes after the other two.
-					assertThat(CompletableFuture.runAsync(search::blocking)).succeedsWithin(PATIENCE);
+					node.map("later", String.class, String.class).put("key", "value");
 					assertThat(stages).noneMatch(CompletableFuture::isDone);
 				}
 				finally {
@@ -89,10 +88,6 @@ class AnswerThreadTests {
 	}
 
 	static class Search {
-
-		@RateLimited(name = "blocking", limit = 10, period = "1h")
-		void blocking() {
-		}
 
 		@RateLimited(name = "reactive", limit = 10, period = "1h")
 		Mono<String> reactive() {

@@ -51,6 +51,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Counts how often a {@link RateLimiter} asks the cluster. The clock of the limiters only
@@ -63,6 +68,8 @@ class RoundTripTests implements OperationObserver {
 	private static final Rate SMALL = Rate.of(10, Duration.ofHours(1));
 
 	private static final Rate LARGE = new Rate(400, Duration.ofHours(1), 20);
+
+	private static final PermitSource.Credit NO_CREDIT = mock(withSettings().stubOnly());
 
 	private final String prefix = UUID.randomUUID().toString();
 
@@ -86,6 +93,39 @@ class RoundTripTests implements OperationObserver {
 			assertThat(permitted(instances.get(call % 3), "alice", 1)).isEqualTo((call < 10) ? 1 : 0);
 			assertThat(this.trips).hasSize(call + 1);
 		}
+	}
+
+	@Test
+	void callsOfNewNamesThatAreFarFromTheirLimitWaitForNothingAndShareCommands() {
+		RateLimiter limiter = new RateLimiter(node(Map.of()), Rate.of(600, Duration.ofMinutes(1)));
+		// The first calls have no credit, and a pause of this JVM ends it.
+		await().untilAsserted(() -> {
+			String round = UUID.randomUUID().toString();
+			this.trips.clear();
+			for (int user = 0; user < 1000; user++) {
+				CompletableFuture<Boolean> answer = limiter.tryAcquire(round + user, Duration.ZERO);
+				boolean atOnce = answer.isDone();
+				assertThat(answer.join() && atOnce).isTrue();
+			}
+			assertThat(this.trips).doesNotContain(OperationKind.QUERY).hasSizeLessThan(100);
+		});
+	}
+
+	@Test
+	void permitIsNotGivenBackBeforeItIsCounted() {
+		CompletableFuture<Void> counted = new CompletableFuture<>();
+		PermitSource.Credit credit = mock();
+		given(credit.whenCounted(anyLong())).willReturn(counted);
+		SlidingWindow window = new SlidingWindow(node(Map.of("credit", (arguments) -> credit)), LARGE,
+				NameBudget.unlimited());
+		long key = window.key("alice");
+		window.take("alice", key, LARGE.limit(), 1, false).join();
+		window.take("alice", key, LARGE.limit(), 1, false).join();
+		this.trips.clear();
+		CompletableFuture<Boolean> returned = window.giveBack(key, List.of(this.time.get()));
+		assertThat(this.trips).isEmpty();
+		counted.complete(null);
+		assertThat(returned.join()).isTrue();
 	}
 
 	@Test
@@ -113,7 +153,7 @@ class RoundTripTests implements OperationObserver {
 
 	@Test
 	void floodOfNamesIsForgottenAndTakesNoPermitsFromOthers() {
-		Atomix node = node(Map.of());
+		Atomix node = nodeWithoutCredit();
 		RateLimiter limiter = new RateLimiter(node, LARGE, NameBudget.unlimited(), 1200);
 		assertThat(permitted(limiter, "alice", 1)).isOne();
 		callEach(limiter, 3000);
@@ -168,10 +208,14 @@ class RoundTripTests implements OperationObserver {
 
 	// The first call of a limiter also looks for permits in the first format.
 	private RateLimiter limiter(Rate rate) {
-		RateLimiter limiter = new RateLimiter(node(Map.of()), rate);
+		RateLimiter limiter = new RateLimiter(nodeWithoutCredit(), rate);
 		permitted(limiter, "first", 1);
 		this.trips.clear();
 		return limiter;
+	}
+
+	private Atomix nodeWithoutCredit() {
+		return node(Map.of("credit", (arguments) -> NO_CREDIT));
 	}
 
 	private Atomix node(Map<String, Function<Object[], Object>> methodsOfMaps) {
