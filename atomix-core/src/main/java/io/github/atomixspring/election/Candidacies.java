@@ -63,7 +63,7 @@ final class Candidacies {
 
 	private final Runnable onEntered;
 
-	private final Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
+	private final Map<String, LocalCandidate> candidacies = new ConcurrentHashMap<>();
 
 	/**
 	 * The last resignation of each candidate, until the cluster has confirmed it.
@@ -94,7 +94,7 @@ final class Candidacies {
 	 * candidate may lead by now.
 	 */
 	boolean mayLead(String candidate) {
-		Candidacy candidacy = this.candidacies.get(candidate);
+		LocalCandidate candidacy = this.candidacies.get(candidate);
 		return candidacy != null && !candidacy.followsResignation();
 	}
 
@@ -109,8 +109,8 @@ final class Candidacies {
 	 */
 	CompletableFuture<Leadership> campaign(String candidate) {
 		CompletableFuture<Leadership> caller = new CompletableFuture<>();
-		Candidacy candidacy = this.candidacies.computeIfAbsent(candidate,
-				(name) -> new Candidacy(name, this.resignations.remove(name) != null));
+		LocalCandidate candidacy = this.candidacies.computeIfAbsent(candidate,
+				(name) -> new LocalCandidate(name, this.resignations.remove(name) != null));
 		boolean first = !candidacy.hasCallers();
 		candidacy.addCaller(caller);
 		if (first) {
@@ -127,7 +127,7 @@ final class Candidacies {
 		return caller;
 	}
 
-	private void send(Candidacy candidacy) {
+	private void send(LocalCandidate candidacy) {
 		long attempt = candidacy.nextAttempt();
 		this.session.submit(new ElectionMessages.Campaign(this.id, candidacy.name()))
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
@@ -142,14 +142,14 @@ final class Candidacies {
 			}));
 	}
 
-	private void entered(Candidacy candidacy, ElectionMessages.Leadership result) {
+	private void entered(LocalCandidate candidacy, ElectionMessages.Leadership result) {
 		candidacy.entered(true);
 		this.onEntered.run();
 		Leadership leadership = Leaderships.of(result);
 		candidacy.answer((caller) -> caller.complete(leadership));
 	}
 
-	private void failed(Candidacy candidacy, long attempt, Throwable ex) {
+	private void failed(LocalCandidate candidacy, long attempt, Throwable ex) {
 		if (isTaken(ex)) {
 			taken(candidacy, attempt, ex);
 		}
@@ -166,7 +166,7 @@ final class Candidacies {
 		}
 	}
 
-	private void taken(Candidacy candidacy, long attempt, Throwable ex) {
+	private void taken(LocalCandidate candidacy, long attempt, Throwable ex) {
 		this.session.query(new Query.ListSessions(), ReadConsistency.LINEARIZABLE)
 			.whenComplete((result, _) -> this.mailbox.execute(() -> {
 				if (this.candidacies.get(candidacy.name()) != candidacy || !candidacy.isCurrent(attempt)) {
@@ -189,7 +189,7 @@ final class Candidacies {
 			.anyMatch((other) -> other.id() != this.session.id() && other.node().equals(this.session.node()));
 	}
 
-	private void sendLater(Candidacy candidacy, long attempt) {
+	private void sendLater(LocalCandidate candidacy, long attempt) {
 		this.mailbox.schedule(PAUSE, () -> {
 			if (this.candidacies.get(candidacy.name()) == candidacy && candidacy.isCurrent(attempt)
 					&& this.session.state() != SessionState.CLOSED) {
@@ -198,7 +198,7 @@ final class Candidacies {
 		});
 	}
 
-	private void dropUnlessWanted(Candidacy candidacy) {
+	private void dropUnlessWanted(LocalCandidate candidacy) {
 		if (!candidacy.isEntered() && !candidacy.hasCallers() && this.candidacies.remove(candidacy.name(), candidacy)) {
 			// Despite the failure, the cluster may have entered the candidate, or may
 			// still do so.
@@ -231,7 +231,7 @@ final class Candidacies {
 	 * @return completes when the cluster does not have it
 	 */
 	private CompletableFuture<?> remove(String candidate, String reason) {
-		Candidacy candidacy = this.candidacies.remove(candidate);
+		LocalCandidate candidacy = this.candidacies.remove(candidate);
 		if (candidacy == null) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -276,7 +276,7 @@ final class Candidacies {
 	 * command can, since it is only answered in a live session.
 	 * @param candidacy the candidate
 	 */
-	private void removeIfEvicted(Candidacy candidacy) {
+	private void removeIfEvicted(LocalCandidate candidacy) {
 		long attempt = candidacy.attempt();
 		this.session.submit(new ElectionMessages.Resign(this.id, candidacy.name()))
 			.whenComplete((_, ex) -> this.mailbox.execute(() -> {

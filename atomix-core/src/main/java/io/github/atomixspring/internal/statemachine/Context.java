@@ -143,9 +143,10 @@ interface Context {
 	int revision(long session);
 
 	/**
-	 * Returns whether every session asks a holder before it reports a lock as held.
+	 * Returns whether no session is one of the previous release, which knows neither
+	 * early returns from locks nor credit for rate limits.
 	 */
-	boolean allAskHolders();
+	boolean hasNoEarlierSession();
 
 	boolean isOpen(long session);
 

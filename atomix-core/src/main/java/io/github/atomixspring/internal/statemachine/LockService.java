@@ -203,7 +203,7 @@ final class LockService extends Service {
 		Holder granted = new Holder(request, context.nextNumber(), lease, deadline(lease, context));
 		this.grantTime = (context.level() >= FeatureLevel.LOCK_AGES) ? new GrantTime(context.time()) : null;
 		this.holder = granted;
-		this.early = this.earlyWanted && context.allAskHolders();
+		this.early = this.earlyWanted && context.hasNoEarlierSession();
 		startTimer(Bytes.of(granted.token), granted.deadline, context);
 		return granted;
 	}

@@ -65,7 +65,7 @@ final class RateCredits {
 			RateWindows.count(cells, new TakePermits(report.target(), name, 1, report.limit(), report.period(),
 					report.maxEntries(), report.wallMillis()), context);
 		}
-		BitSet refused = (!report.last() && hasRoom(cells, report, before == null))
+		BitSet refused = (!report.last() && context.hasNoEarlierSession() && hasRoom(cells, report, before == null))
 				? cells.busyNames().buckets(report.limit()) : ReportCalls.allBuckets();
 		// Until this answer arrives, the holder acts on the previous one.
 		BitSet avoided = BitSet.valueOf(report.avoided());

@@ -128,7 +128,7 @@ final class SessionTable {
 	/**
 	 * Returns whether all sessions have {@link Revision#ASKS_HOLDERS}.
 	 */
-	boolean allAskHolders() {
+	boolean hasNoEarlierSession() {
 		return this.earlierRevisions == 0;
 	}
 

@@ -130,7 +130,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 			throw ex;
 		}
 		return (present != null) ? Optional.empty()
-				: Optional.of(new AtomixLock(this, configuration, owner, this.scheduler.nanoTime()));
+				: Optional.of(new AtomixSimpleLock(this, configuration, owner, this.scheduler.nanoTime()));
 	}
 
 	/**
@@ -217,7 +217,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 */
 	Optional<SimpleLock> extend(LockConfiguration configuration, String owner) {
 		boolean extended = this.locks.replace(configuration.getName(), owner, owner, timeToLive(configuration));
-		return (extended) ? Optional.of(new AtomixLock(this, configuration, owner, this.scheduler.nanoTime()))
+		return (extended) ? Optional.of(new AtomixSimpleLock(this, configuration, owner, this.scheduler.nanoTime()))
 				: Optional.empty();
 	}
 

@@ -79,7 +79,7 @@ class SuspectTurnTests {
 	private static ListenerTask<?> task() {
 		Task<?> task = mock();
 		given(task.isHeld()).willReturn(true);
-		return new ListenerTask<>(new FailureLog(mock(), () -> 0), task, null);
+		return new ListenerTask<>(new FailureTexts(mock(), () -> 0), task, null);
 	}
 
 }

@@ -127,8 +127,8 @@ record Element(CollectionPersister persister, @Nullable Object key, @Nullable Ob
 		return this.persister.getElementType();
 	}
 
-	private Values values() {
-		return new Values(this.persister.getFactory());
+	private AttributeValues values() {
+		return new AttributeValues(this.persister.getFactory());
 	}
 
 }

@@ -81,7 +81,7 @@ final class EntityUpdate {
 		this.loaded = loaded;
 		this.persister = loaded.persister();
 		this.current = this.persister.getValues(loaded.entity());
-		Values values = loaded.values();
+		AttributeValues values = loaded.values();
 		Type[] types = loaded.types();
 		Object[] known = loaded.knownState();
 		Object[] stored = storedState(known, copies, copy);
@@ -255,7 +255,7 @@ final class EntityUpdate {
 		return true;
 	}
 
-	private static BooleanSupplier watch(Values values, Type type, Object value) {
+	private static BooleanSupplier watch(AttributeValues values, Type type, Object value) {
 		Object before = values.copy(type, value);
 		return () -> !values.isSame(type, before, value);
 	}

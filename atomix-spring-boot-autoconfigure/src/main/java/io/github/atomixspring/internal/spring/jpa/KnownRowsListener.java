@@ -139,7 +139,7 @@ final class KnownRowsListener implements PostLoadEventListener, InitializeCollec
 	}
 
 	private static @Nullable Object[] copy(EntityPersister persister, Object[] values) {
-		return new Values(persister.getFactory()).copyWithoutEntities(persister.getPropertyTypes(), values);
+		return new AttributeValues(persister.getFactory()).copyWithoutEntities(persister.getPropertyTypes(), values);
 	}
 
 	private static void note(Consumer<KnownRows> action) {

@@ -121,7 +121,7 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 		if (!persister().hasCollections()) {
 			return List.of();
 		}
-		return Values.flatten(types()[attribute])
+		return AttributeValues.flatten(types()[attribute])
 			.filter(Type::isCollectionType)
 			.map((type) -> LoadedCollection.find(this.session, this.entity, (CollectionType) type))
 			.filter(Objects::nonNull)
@@ -160,8 +160,8 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 		return persister().getPropertyTypes();
 	}
 
-	Values values() {
-		return new Values(this.session.getFactory());
+	AttributeValues values() {
+		return new AttributeValues(this.session.getFactory());
 	}
 
 	EntityPersister persister() {

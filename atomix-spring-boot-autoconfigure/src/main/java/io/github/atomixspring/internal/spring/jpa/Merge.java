@@ -64,14 +64,15 @@ record Merge(EntityPersister persister, Object detached, Object target, KnownRow
 				&& collections().allMatch((collection) -> collection.losesNothing(this.rows));
 	}
 
-	private static boolean isUnchanged(Values values, Type type, @Nullable Object known, @Nullable Object stored) {
+	private static boolean isUnchanged(AttributeValues values, Type type, @Nullable Object known,
+			@Nullable Object stored) {
 		if (!(type instanceof ComponentType embedded)) {
 			return values.mayBeStoredAs(type, known, stored);
 		}
 		Object[] before = embedded.getPropertyValues(known);
 		Object[] after = embedded.getPropertyValues(stored);
 		return IntStream.range(0, before.length)
-			.filter((i) -> Values.isUpdatable(embedded, i))
+			.filter((i) -> AttributeValues.isUpdatable(embedded, i))
 			.allMatch((i) -> isUnchanged(values, embedded.getSubtypes()[i], before[i], after[i]));
 	}
 

@@ -82,7 +82,7 @@ record RowChecksum(EntityPersister persister) {
 			Object[] parts = embedded.getPropertyValues(value);
 			long sum = 0;
 			for (int i = 0; i < parts.length; i++) {
-				if (Values.isUpdatable(embedded, i)) {
+				if (AttributeValues.isUpdatable(embedded, i)) {
 					sum = sum * FACTOR + of(embedded.getSubtypes()[i], parts[i]);
 				}
 			}
@@ -91,8 +91,8 @@ record RowChecksum(EntityPersister persister) {
 		return (type.isEntityType()) ? FACTOR + values().hash(type, value) : 0;
 	}
 
-	private Values values() {
-		return new Values(this.persister.getFactory());
+	private AttributeValues values() {
+		return new AttributeValues(this.persister.getFactory());
 	}
 
 }

@@ -100,7 +100,7 @@ final class Batches {
 				return Outcome.ROWS_LEFT;
 			}
 			// There may be room for fewer.
-			if (Failures.isLackOfRoom(ex) && !(ex instanceof Passing.BlockedException) && this.limit > 1) {
+			if (FailureTexts.isLackOfRoom(ex) && !(ex instanceof Passing.BlockedException) && this.limit > 1) {
 				this.limit /= 2;
 				return Outcome.ROWS_LEFT;
 			}
@@ -124,7 +124,7 @@ final class Batches {
 			if (!this.lacksPrivilege) {
 				logger.warn("One group or ordering key has filled its share of the task queue '" + this.destination
 						+ "', and holds up all others in the outbox. To let them pass, grant the privilege UPDATE on "
-						+ "the table of the outbox: " + Failures.reason(ex));
+						+ "the table of the outbox: " + FailureTexts.reason(ex));
 			}
 			this.lacksPrivilege = true;
 			return false;

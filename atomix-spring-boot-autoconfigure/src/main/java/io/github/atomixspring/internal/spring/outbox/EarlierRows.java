@@ -129,22 +129,22 @@ final class EarlierRows {
 		if (wait.retriesAfter(failure) && wait.deadline() - this.clock.nanoTime() > PAUSE) {
 			return this.clock.delay(PAUSE).thenCompose((_) -> attempt(wait));
 		}
-		if (Failures.isLackOfRoom(failure) && !wait.isBrief()) {
+		if (FailureTexts.isLackOfRoom(failure) && !wait.isBrief()) {
 			return CompletableFuture.failedFuture(failure);
 		}
-		if (wait.policy() == WaitPolicy.ALL_OR_FAIL || Failures.isOutageOfCluster(failure)) {
-			return wait.fail(Failures.reason(failure), failure);
+		if (wait.policy() == WaitPolicy.ALL_OR_FAIL || FailureTexts.isOutageOfCluster(failure)) {
+			return wait.fail(FailureTexts.reason(failure), failure);
 		}
 		logger.debug("Rows of the outbox may be overtaken", failure);
-		if (Failures.isStallOfDatabase(failure)) {
+		if (FailureTexts.isStallOfDatabase(failure)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (failure instanceof ShareExceededException refusal && wait.call().group() != null
 				&& Share.of(refusal).isNeededBy(wait.call())) {
 			return insist(wait);
 		}
-		return overtake(wait, () -> Failures.isLackOfRoom(failure) ? CompletableFuture.failedFuture(failure)
-				: wait.fail(Failures.reason(failure), failure));
+		return overtake(wait, () -> FailureTexts.isLackOfRoom(failure) ? CompletableFuture.failedFuture(failure)
+				: wait.fail(FailureTexts.reason(failure), failure));
 	}
 
 	private CompletableFuture<Void> timedOut(Wait wait) {
@@ -169,7 +169,7 @@ final class EarlierRows {
 				.thenCompose((forwarder) -> forwarder.map((open) -> open.write(wait.call()))
 					.orElse(CompletableFuture.completedFuture(null)))
 				.exceptionallyCompose(
-						(failure) -> wait.fail(Failures.reason(AtomixException.unwrap(failure)), failure));
+						(failure) -> wait.fail(FailureTexts.reason(AtomixException.unwrap(failure)), failure));
 		}
 		if (wait.policy() != WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS) {
 			return CompletableFuture.completedFuture(null);
@@ -213,7 +213,7 @@ final class EarlierRows {
 		boolean retriesAfter(Throwable failure) {
 			return switch (this.policy) {
 				case ALL_OR_FAIL ->
-					Failures.isStallOfDatabase(failure) || failure instanceof InheritedRows.KeptException;
+					FailureTexts.isStallOfDatabase(failure) || failure instanceof InheritedRows.KeptException;
 				case ALL_OR_OVERTAKE, ALL_OR_OVERTAKE_OTHER_KEYS -> false;
 				case WITHDRAWALS_OR_OVERTAKE -> failure instanceof DataAccessException;
 			};

@@ -159,12 +159,12 @@ final class Forwarder {
 	}
 
 	private synchronized <T> CompletableFuture<T> onLoop(Supplier<T> statement) {
-		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping())
+		return this.stopped ? CompletableFuture.failedFuture(FailureTexts.stopping())
 				: CompletableFuture.supplyAsync(statement, (work) -> this.loop.execute(BackgroundWork.of(work)));
 	}
 
 	private CompletableFuture<Void> request(Place place) {
-		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping()) : backlog(place).request();
+		return this.stopped ? CompletableFuture.failedFuture(FailureTexts.stopping()) : backlog(place).request();
 	}
 
 	private void hurry(Place place) {
@@ -197,13 +197,13 @@ final class Forwarder {
 
 	private CompletableFuture<Void> orWithdraw(CompletableFuture<Void> all, List<OutboxCall> cancellations) {
 		return all.exceptionallyCompose(
-				(failure) -> (!cancellations.isEmpty() && Failures.isLackOfRoom(AtomixException.unwrap(failure)))
+				(failure) -> (!cancellations.isEmpty() && FailureTexts.isLackOfRoom(AtomixException.unwrap(failure)))
 						? withdraw(cancellations) : all);
 	}
 
 	private CompletableFuture<Void> requestUnlessBlocked(Place place) {
 		RuntimeException last = this.stopped ? null : backlog(place).failure;
-		return (last != null && !Failures.isOutageOfCluster(last)) ? CompletableFuture.failedFuture(last)
+		return (last != null && !FailureTexts.isOutageOfCluster(last)) ? CompletableFuture.failedFuture(last)
 				: request(place);
 	}
 
@@ -212,7 +212,7 @@ final class Forwarder {
 	 * all other rows.
 	 */
 	synchronized CompletableFuture<Void> withdraw(List<OutboxCall> cancellations) {
-		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping())
+		return this.stopped ? CompletableFuture.failedFuture(FailureTexts.stopping())
 				: Futures.allOf(cancellations.stream().map(this.withdrawals::apply));
 	}
 
@@ -265,7 +265,7 @@ final class Forwarder {
 			return backlog.batches.forward(expectsRows(backlog));
 		}
 		catch (AtomixException ex) {
-			if (Failures.isLackOfRoom(ex) && backlog.place.lane() == null) {
+			if (FailureTexts.isLackOfRoom(ex) && backlog.place.lane() == null) {
 				searchCancellations(backlog);
 			}
 			throw ex;
@@ -332,7 +332,7 @@ final class Forwarder {
 			backlog.since = null;
 		}
 		if ((done && backlog.next == null && !backlog.added)
-				|| (Failures.isOutageOfCluster(failure) && backlog.since == null)) {
+				|| (FailureTexts.isOutageOfCluster(failure) && backlog.since == null)) {
 			this.backlogs.remove(backlog.place);
 		}
 		else if ((done && !backlog.awaited) || failure instanceof Passing.BlockedException) {
@@ -350,7 +350,7 @@ final class Forwarder {
 	private void report(Backlog backlog, boolean done) {
 		// Between two refusals, a queue takes what its listeners have made room for.
 		if (backlog.failure != null || done) {
-			backlog.refusal = (backlog.failure != null && Failures.isLackOfRoom(backlog.failure))
+			backlog.refusal = (backlog.failure != null && FailureTexts.isLackOfRoom(backlog.failure))
 					? backlog.failure.getMessage() : null;
 		}
 		if (backlog.failure != null && age(backlog) >= WARNING_AGE) {
@@ -359,7 +359,7 @@ final class Forwarder {
 			}
 			backlog.problem.report("Committed calls for '" + backlog.name
 					+ "' wait in the outbox, and are forwarded as soon as possible: "
-					+ Failures.reason(backlog.failure));
+					+ FailureTexts.reason(backlog.failure));
 		}
 		else if (backlog.failure != null) {
 			logger.debug("The outbox cannot forward to '" + backlog.name + "' now", backlog.failure);
@@ -427,7 +427,7 @@ final class Forwarder {
 			});
 		}
 		requests.addAll(this.withdrawals.takeRequests());
-		requests.forEach((request) -> request.completeExceptionally(Failures.stopping()));
+		requests.forEach((request) -> request.completeExceptionally(FailureTexts.stopping()));
 	}
 
 	/**

@@ -279,7 +279,7 @@ final class OutboxOpening {
 			.thenApply((rowsMayWait) -> {
 				Open current = this.state.open();
 				if (current == null && rowsMayWait) {
-					throw this.stopped ? Failures.stopping()
+					throw this.stopped ? FailureTexts.stopping()
 							: new TransientDataAccessResourceException(this.state.problem().reason());
 				}
 				return Optional.ofNullable(current).map(Open::forwarder);

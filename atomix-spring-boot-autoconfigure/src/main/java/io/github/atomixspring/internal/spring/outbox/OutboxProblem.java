@@ -42,7 +42,7 @@ record OutboxProblem(Kind kind, String reason) {
 			return new OutboxProblem(Kind.REFUSED, "the table " + table + " lacks its key. " + failure.getMessage());
 		}
 		Kind kind = kindOf(failure);
-		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
+		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + FailureTexts.reason(failure) + ")"
 				+ ((kind == Kind.TRANSIENT || kind == Kind.UNSUPPORTED) ? ""
 						: ". Create it with the script for your database, such as "
 								+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "

@@ -108,8 +108,8 @@ final class Sweeper {
 		catch (RuntimeException ex) {
 			this.failed = true;
 			if (!this.closed) {
-				this.problem
-					.report("The outbox cannot be searched for the calls of stopped instances: " + Failures.reason(ex));
+				this.problem.report(
+						"The outbox cannot be searched for the calls of stopped instances: " + FailureTexts.reason(ex));
 			}
 			// Another instance may be able to reach the database, so it should take over.
 			resign();

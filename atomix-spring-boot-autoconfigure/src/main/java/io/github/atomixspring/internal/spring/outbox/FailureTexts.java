@@ -34,9 +34,9 @@ import org.springframework.dao.TransientDataAccessException;
 /**
  * Describes why the outbox cannot work.
  */
-final class Failures {
+final class FailureTexts {
 
-	private Failures() {
+	private FailureTexts() {
 	}
 
 	/**

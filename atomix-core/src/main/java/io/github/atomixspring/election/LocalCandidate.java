@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * A candidate that this node keeps in an election, across its sessions. Touched in the
  * mailbox only.
  */
-final class Candidacy {
+final class LocalCandidate {
 
 	private final String name;
 
@@ -45,7 +45,7 @@ final class Candidacy {
 	 * @param name the name of the candidate
 	 * @param followsResignation whether an earlier resignation is not confirmed
 	 */
-	Candidacy(String name, boolean followsResignation) {
+	LocalCandidate(String name, boolean followsResignation) {
 		this.name = name;
 		this.followsResignation = followsResignation;
 	}

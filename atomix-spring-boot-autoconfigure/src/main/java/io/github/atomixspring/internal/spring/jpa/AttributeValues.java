@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * Compares the values of attributes by what the database would store. The {@code equals}
  * methods of an application are often missing, or depend on state that changes.
  */
-record Values(SessionFactoryImplementor factory) {
+record AttributeValues(SessionFactoryImplementor factory) {
 
 	private static final int MICROSECOND = 1000;
 
@@ -65,8 +65,8 @@ record Values(SessionFactoryImplementor factory) {
 	 * Returns the type itself, or for an embeddable the types of all its attributes.
 	 */
 	static Stream<Type> flatten(Type type) {
-		return (type instanceof ComponentType embedded) ? Arrays.stream(embedded.getSubtypes()).flatMap(Values::flatten)
-				: Stream.of(type);
+		return (type instanceof ComponentType embedded)
+				? Arrays.stream(embedded.getSubtypes()).flatMap(AttributeValues::flatten) : Stream.of(type);
 	}
 
 	/**

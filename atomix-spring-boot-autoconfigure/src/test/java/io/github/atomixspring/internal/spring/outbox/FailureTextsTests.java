@@ -27,9 +27,9 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Failures}.
+ * Tests for {@link FailureTexts}.
  */
-class FailuresTests {
+class FailureTextsTests {
 
 	@Test
 	void poolWithoutConnectionsShowsWhy() {
@@ -59,7 +59,7 @@ class FailuresTests {
 	}
 
 	private static String reason(SQLException failure) {
-		return Failures.reason(new DataAccessResourceFailureException("SELECT SEQ FROM ATOMIX_OUTBOX", failure));
+		return FailureTexts.reason(new DataAccessResourceFailureException("SELECT SEQ FROM ATOMIX_OUTBOX", failure));
 	}
 
 }

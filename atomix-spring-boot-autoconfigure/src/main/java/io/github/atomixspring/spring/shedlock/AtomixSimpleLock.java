@@ -25,7 +25,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 /**
  * A lock that was acquired or extended.
  */
-final class AtomixLock extends AbstractSimpleLock {
+final class AtomixSimpleLock extends AbstractSimpleLock {
 
 	private final AtomixLockProvider provider;
 
@@ -34,7 +34,7 @@ final class AtomixLock extends AbstractSimpleLock {
 	/** Later than what the cluster counts from, so that nothing is released early. */
 	private final long acquired;
 
-	AtomixLock(AtomixLockProvider provider, LockConfiguration configuration, String owner, long acquired) {
+	AtomixSimpleLock(AtomixLockProvider provider, LockConfiguration configuration, String owner, long acquired) {
 		super(configuration);
 		this.provider = provider;
 		this.owner = owner;

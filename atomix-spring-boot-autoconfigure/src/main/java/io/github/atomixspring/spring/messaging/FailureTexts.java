@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Logs the failures of one listener's tasks. In an outage all tasks fail alike, so beyond
  * the first ones of each kind in a minute, they are only logged at the debug level.
  */
-final class FailureLog {
+final class FailureTexts {
 
 	private static final Log logger = LogFactory.getLog(TaskListenerContainer.class);
 
@@ -47,7 +47,7 @@ final class FailureLog {
 	 */
 	private final Map<String, Integer> counts = new ConcurrentHashMap<>();
 
-	FailureLog(ListenerContainer listener, LongSupplier nanoClock) {
+	FailureTexts(ListenerContainer listener, LongSupplier nanoClock) {
 		this.listener = listener;
 		this.minute = LogThrottle.perMinute(nanoClock);
 	}
