@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskAheadMessages;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.session.PrimitiveSession;
@@ -87,14 +88,15 @@ final class LocalConsumers {
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
 			Consumer<Delivery> receiver) {
-		return add(command, ConsumerLimits.NONE, executor, receiver);
+		return add(command, ConsumerLimits.NONE, executor, receiver, null);
 	}
 
 	/**
 	 * Adds a consumer with limits for the whole cluster.
+	 * @param onTakingAhead called when it asks for tasks ahead, or null if it never does
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, ConsumerLimits limits,
-			Executor executor, Consumer<Delivery> receiver) {
+			Executor executor, Consumer<Delivery> receiver, @Nullable Runnable onTakingAhead) {
 		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {
@@ -102,7 +104,7 @@ final class LocalConsumers {
 			}
 			long number = this.nextNumber++;
 			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
-					limits, this.operations, executor, receiver);
+					limits, this.operations, executor, receiver, onTakingAhead);
 			this.localConsumers.put(number, localConsumer);
 			return Futures.registered(localConsumer.open(), () -> remove(localConsumer));
 		});
@@ -127,11 +129,12 @@ final class LocalConsumers {
 				}
 			}
 			case Event.Destroyed _ -> List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
-			case Event.Resync _ -> {
-				// Events were missed, so each consumer registers again. The answer lists
-				// its
-				// assignments.
-				List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
+			case Event.Resync _ -> List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::resync);
+			case TaskAheadMessages.Recalled recalled -> {
+				LocalConsumer localConsumer = this.localConsumers.get(recalled.consumer());
+				if (localConsumer != null) {
+					localConsumer.recall();
+				}
 			}
 			default -> {
 			}

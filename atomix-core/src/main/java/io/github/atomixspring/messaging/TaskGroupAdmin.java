@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.bridge.CallerContext;
 import io.github.atomixspring.internal.bridge.CallerTransaction;
 import io.github.atomixspring.internal.bridge.OutboxCall;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
@@ -36,6 +37,7 @@ import io.github.atomixspring.internal.protocol.TaskGroupMessages.Subset;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.internal.settings.Arguments;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +67,8 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 	}
 
 	private CompletableFuture<Void> pause(String group, long millis) {
-		return answer(this.session.submit(new TaskGroupMessages.Pause(this.queue, check(group), millis)), (_) -> null);
+		return answer(submitAndRecall(group, new TaskGroupMessages.Pause(this.queue, check(group), millis)),
+				(_) -> null);
 	}
 
 	CompletableFuture<Boolean> resume(String group) {
@@ -75,8 +78,14 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 
 	CompletableFuture<Long> empty(String group) {
 		Command cancellation = new TaskGroupMessages.CancelAll(this.queue, Subset.ofGroup(check(group)));
-		return answer(cancelRows(group).thenCompose((_) -> this.session.submit(cancellation)),
+		return answer(cancelRows(group).thenCompose((_) -> submitAndRecall(group, cancellation)),
 				(removed) -> ((Result.Number) removed).value());
+	}
+
+	// Only the tasks without a group are taken ahead.
+	private CompletableFuture<Result> submitAndRecall(String group, Command command) {
+		CompletableFuture<Result> answer = this.session.submit(command);
+		return TaskGroupMessages.UNGROUPED.equals(group) ? new Recalls(this.session, this.queue).after(answer) : answer;
 	}
 
 	// The rows that wait in the outbox would otherwise fill the group again.
@@ -95,9 +104,18 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 	}
 
 	private <T> CompletableFuture<T> answer(CompletableFuture<Result> call, Function<Result, T> outcome) {
-		return this.session.expose(SessionTaskQueueAdmin
-			.explained(this.queue.name(), call, "Operating groups of tasks", FeatureLevel.TASK_GROUPS, "")
+		return this.session.expose(call
+			.exceptionallyCompose((failure) -> CompletableFuture
+				.failedFuture(SessionTaskQueueAdmin.isUnknownToLeader(failure) ? levelTooLow() : failure))
 			.thenApply(outcome));
+	}
+
+	private CommandRejectedException levelTooLow() {
+		return new CommandRejectedException("The task queue '" + this.queue.name()
+				+ "' has refused the operation. Operating groups of tasks needs the feature level "
+				+ FeatureLevel.TASK_GROUPS + ", which the cluster has not reached. Upgrade all members. "
+				+ "The level rises within two minutes after the last old member has gone, unless "
+				+ "atomix.cluster.max-feature-level holds it", ErrorCode.UNSUPPORTED.code());
 	}
 
 	private List<TaskGroupStatus> describe(Result groups) {

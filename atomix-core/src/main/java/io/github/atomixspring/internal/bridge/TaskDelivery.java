@@ -57,8 +57,7 @@ public interface TaskDelivery {
 	CompletableFuture<Boolean> drop();
 
 	/**
-	 * Gives the task back, so that this delivery does not count. A cluster whose feature
-	 * level is too low for that leaves it with this consumer, which gets it again later.
+	 * Gives the task back, so that this delivery does not count.
 	 * @param delay the least time before the next delivery, or zero to put the task back
 	 * in its place
 	 * @param consumerPause for how long this consumer takes no further task, or zero
@@ -127,6 +126,20 @@ public interface TaskDelivery {
 		 */
 		default int prefetch() {
 			return 0;
+		}
+
+		/**
+		 * Returns whether its consumer takes short tasks ahead by itself. It must then
+		 * have no {@link #prefetch()}.
+		 */
+		default boolean takesAhead() {
+			return false;
+		}
+
+		/**
+		 * Called before its consumer asks for tasks ahead. It must not block.
+		 */
+		default void onTakingAhead() {
 		}
 
 		/**

@@ -49,7 +49,8 @@ public sealed interface Command extends Operation
 		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, MapMessages.ReportCalls,
 		TransactionMessages.Fenced, TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead,
 		TaskSurveyMessages.Forget, TaskGroupMessages.Submit, TaskGroupMessages.Forward, TaskGroupMessages.Import,
-		TaskGroupMessages.Consume, TaskGroupMessages.CancelAll, TaskGroupMessages.Pause, TaskGroupMessages.Resume {
+		TaskGroupMessages.Consume, TaskGroupMessages.CancelAll, TaskGroupMessages.Pause, TaskGroupMessages.Resume,
+		TaskAheadMessages.Allow, TaskAheadMessages.GiveBack {
 
 	/**
 	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.

@@ -27,7 +27,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 		ElectionMessages.Delta, LongMessages.Changed, SemaphoreMessages.Granted, ReceiptMessages.Ended,
 		TopicMessages.Published, DeliveryMessages.Assigned, BusMessages.Replied, LatchMessages.Opened,
 		BarrierMessages.Ended, QueueMessages.Granted, QueueMessages.Ready, GroupMessages.Changed,
-		GroupMessages.Delivered, GroupMessages.Completed {
+		GroupMessages.Delivered, GroupMessages.Completed, TaskAheadMessages.Recalled {
 
 	/**
 	 * Returns the primitive the event is from, or null if it concerns the whole session.

@@ -23,16 +23,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query. Its answer is a {@link Result}.
  */
-public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
-		Query.Room, KeyTypeMessages.Get, LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size,
-		MapMessages.ContainsValue, MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info,
-		LongMessages.GetVersioned, DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get,
-		BarrierMessages.Info, SetMessages.Get, SetMessages.Contains, SetMessages.Size, SetMessages.Page,
-		QueueMessages.Size, QueueMessages.Contains, QueueMessages.Page, NavigableMapMessages.RangePage,
-		NavigableMapMessages.RangeSize, TreeMessages.Get, TreeMessages.Children, GroupMessages.Info,
-		MultimapMessages.Size, MultimapMessages.Contains, MultimapMessages.Page, MultimapMessages.Keys,
-		TaskMessages.Page, TaskControlMessages.Find, TaskControlMessages.Export, TaskControlMessages.Oldest,
-		TaskRecordMessages.Find, TaskSurveyMessages.Take, TaskGroupMessages.Size, TaskGroupMessages.Largest {
+public sealed interface Query extends Operation
+		permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room, KeyTypeMessages.Get,
+		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
+		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
+		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,
+		SetMessages.Contains, SetMessages.Size, SetMessages.Page, QueueMessages.Size, QueueMessages.Contains,
+		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
+		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
+		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page, TaskControlMessages.Find,
+		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find, TaskSurveyMessages.Take,
+		TaskGroupMessages.Size, TaskGroupMessages.Largest, TaskAheadMessages.OpenRecalls {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.

@@ -32,15 +32,15 @@ import io.github.atomixspring.internal.protocol.Setting;
  * durability marks, and for each primitive by id a {@link Primitive} followed by the note
  * of its keys, its chosen limits and the parts of its service.
  */
-public sealed interface SnapshotPart
-		permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive, SnapshotPart.Level,
-		SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part, LockService.Part,
-		LockService.GrantTime, LockService.EarlyReturn, ElectionService.Part, Cells.Part, LongService.Part,
-		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
-		TaskSnapshot.Groups, TaskSnapshot.GroupTurns, BusService.Part, BusService.Messages, LatchService.Part,
-		BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart,
-		GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart,
-		CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part, SnapshotPart.NotedKeys, LostLocks.Part {
+public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
+		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
+		LockService.Part, LockService.GrantTime, LockService.EarlyReturn, ElectionService.Part, Cells.Part,
+		LongService.Part, SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part,
+		TaskSnapshot.Tasks, TaskSnapshot.Groups, TaskSnapshot.GroupTurns, BusService.Part, BusService.Messages,
+		LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart,
+		GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart,
+		DurabilityMarks.BestEffortPart, CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part,
+		SnapshotPart.NotedKeys, LostLocks.Part, TaskSnapshot.Ahead {
 
 	/**
 	 * The state as a whole.

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskAheadMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskGroupMessages;
@@ -94,6 +96,8 @@ final class TaskService extends Service {
 
 	private final RunningTasks running;
 
+	private final TasksAhead ahead;
+
 	private final Waiters<Consumer> consumers = new Waiters<>();
 
 	/**
@@ -129,6 +133,7 @@ final class TaskService extends Service {
 		super(id);
 		this.backlog = new TaskBacklog(id);
 		this.running = new RunningTasks(this.backlog);
+		this.ahead = new TasksAhead(id);
 		this.admission = new TaskAdmission(id.name(), this.backlog, this.running.keys(), this::capacity);
 	}
 
@@ -168,6 +173,9 @@ final class TaskService extends Service {
 						.withBlocker(aside.blocker()),
 					aside.delay(), aside.dueAt(), session, context);
 			case TaskMessages.Resize resize -> resize(new Request(session, resize.consumer()), resize.parallelism());
+			case TaskAheadMessages.Allow allow -> allowAhead(new Request(session, allow.consumer()), allow.tasks());
+			case TaskAheadMessages.GiveBack back ->
+				takeBackUnbegun(new Request(session, back.consumer()), back.begun(), context);
 			case TaskMessages.Leave leave ->
 				new Result.Flag(leave(new Request(session, leave.consumer()), leave.begun(), context));
 			case TaskMessages.Retry retry -> retry(select(retry.id()), context);
@@ -383,6 +391,9 @@ final class TaskService extends Service {
 	private int cancelAll(Subset subset, long session, Context context) {
 		Ending ending = Ending.of(Finished.CANCELED, session, context);
 		this.running.withdraw(subset, ending);
+		if (subset.contains(null, null)) {
+			this.ahead.recall(context);
+		}
 		return discard(this.backlog.tasksOf(subset), ending, context);
 	}
 
@@ -603,6 +614,7 @@ final class TaskService extends Service {
 			return false;
 		}
 		this.running.begin(token);
+		this.ahead.remove(running(token).consumer(), token);
 		return true;
 	}
 
@@ -630,7 +642,36 @@ final class TaskService extends Service {
 		return new Result.Flag(consumer != null);
 	}
 
+	private Result allowAhead(Request request, int tasks) {
+		if (tasks < 0 || tasks > TaskAheadMessages.MAX_TASKS) {
+			return ErrorCode.ILLEGAL.failure("The tasks ahead must be from 0 to " + TaskAheadMessages.MAX_TASKS);
+		}
+		boolean known = this.consumers.get(request) != null;
+		if (known) {
+			this.ahead.allow(request, tasks);
+		}
+		return new Result.Flag(known);
+	}
+
+	private Result takeBackUnbegun(Request request, List<Long> begun, Context context) {
+		this.ahead.forget(request);
+		Consumer consumer = this.consumers.get(request);
+		if (consumer != null) {
+			TreeSet<Long> unbegun = new TreeSet<>(consumer.tokens);
+			begun.forEach(unbegun::remove);
+			unbegun.forEach((token) -> putBack(token, running(token).task().undelivered(), context));
+		}
+		return new Result.Number(context.nextNumber());
+	}
+
+	private void putBack(long token, QueuedTask task, Context context) {
+		if (takeBack(token, task, context)) {
+			this.backlog.add(task, context);
+		}
+	}
+
 	private void updateTurn(Request request, Consumer consumer) {
+		this.ahead.promote(request, consumer.tokens.size() - consumer.parallelism);
 		if (consumer.tokens.size() < consumer.parallelism) {
 			this.ready.add(request);
 		}
@@ -660,6 +701,7 @@ final class TaskService extends Service {
 		if (consumer != null) {
 			consumer.tokens.remove(token);
 			consumer.suspects.remove(token);
+			this.ahead.remove(assigned.consumer(), token);
 			updateTurn(assigned.consumer(), consumer);
 		}
 		return assigned;
@@ -677,16 +719,25 @@ final class TaskService extends Service {
 	 * Returns the task to put back after its consumer's session has ended.
 	 * @param several whether the session had other tasks too
 	 */
-	private static QueuedTask abandoned(Running assigned, boolean several, Context context) {
+	private QueuedTask abandoned(long token, boolean several, Context context) {
+		Running assigned = running(token);
 		QueuedTask task = assigned.task();
+		if (this.ahead.contains(assigned.consumer(), token)) {
+			// It may have begun while the end of an earlier task was on its way. So the
+			// delivery counts, but it is no attempt.
+			return task.withLastDeliveryExcused().withSuspicion(new Suspicion(true, false));
+		}
 		// A first delivery always counts, so that a count of 1 proves that the task has
 		// not run before.
 		if (assigned.sessionWasSilent() && task.deliveries() > 1) {
 			return task.undelivered();
 		}
+		// A suspect without an earlier attempt had only been taken ahead.
+		boolean firstCrash = task.suspicion() == null
+				|| (context.level() >= FeatureLevel.TASKS_AHEAD && task.deliveries() - task.excused() == 1);
 		return (context.level() >= FeatureLevel.SUSPECT_TASKS)
-				? task.withSuspicion(new Suspicion(task.suspicion() == null && (several || assigned.sessionWasSilent()),
-						assigned.announced()))
+				? task.withSuspicion(
+						new Suspicion(firstCrash && (several || assigned.sessionWasSilent()), assigned.announced()))
 				: task;
 	}
 
@@ -713,10 +764,9 @@ final class TaskService extends Service {
 				// cleared, because the state machine has no wall clock to set a new one.
 				task = task.pendingAt(task.position(), 0);
 			}
-			if (takeBack(token, task, context)) {
-				this.backlog.add(task, context);
-			}
+			putBack(token, task, context);
 		}
+		this.ahead.forget(request);
 		return true;
 	}
 
@@ -744,9 +794,46 @@ final class TaskService extends Service {
 				turns = this.ready.iterator();
 			}
 		}
+		if (!this.ahead.isUnused()) {
+			assignAhead(context);
+		}
 	}
 
-	private void deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
+	private void assignAhead(Context context) {
+		TaskGroups groups = this.backlog.groups();
+		// Tasks that wait at a consumer would get around a pause, the turn of another
+		// group, or a limit.
+		if (this.paused || groups.ungrouped().isPaused() || groups.namedCount() > 0 || this.clusterConcurrency > 0
+				|| groups.concurrency() > 0) {
+			this.ahead.recall(context);
+			return;
+		}
+		while (!groups.hasSetAside()) {
+			// No task passes one that has to wait for a free worker.
+			QueuedTask task = groups.firstPending(false);
+			Request request = (task != null && TasksAhead.suits(task))
+					? this.ahead.next((each) -> takesAhead(each, context)) : null;
+			if (task == null || request == null) {
+				return;
+			}
+			this.ahead.add(request,
+					deliver(task.delivered(), request, Objects.requireNonNull(this.consumers.get(request)), context));
+			this.backlog.remove(task, context);
+		}
+	}
+
+	// A task that begins before a suspect is acknowledged could get that one blamed.
+	private boolean takesAhead(Request request, Context context) {
+		Consumer consumer = this.consumers.get(request);
+		return consumer != null && consumer.parallelism > 0 && consumer.suspects.isEmpty()
+				&& !context.isSilent(request.session());
+	}
+
+	/**
+	 * Assigns a task.
+	 * @return the token of the assignment
+	 */
+	private long deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean sessionWasSilent = context.level() >= level && context.isSilent(request.session());
@@ -755,6 +842,7 @@ final class TaskService extends Service {
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
 				assignment(token, task, context), task.content()));
+		return token;
 	}
 
 	private void start(long token, Running assigned, Consumer consumer) {
@@ -775,7 +863,9 @@ final class TaskService extends Service {
 	void resume(LogEntry.Downtime downtime, Context context) {
 		// The dead node's consumers get no more tasks, because its session lasts for
 		// another timeout, and would hold those tasks up.
-		this.ready.removeIf((consumer) -> context.node(consumer.session()).equals(downtime.node()));
+		Predicate<Request> dead = (consumer) -> context.node(consumer.session()).equals(downtime.node());
+		this.ready.removeIf(dead);
+		this.ahead.stop(dead);
 		if (context.level() < FeatureLevel.RUNNING_TIME) {
 			this.backlog.shortenDelays(downtime.millis(), context);
 			assign(context);
@@ -785,6 +875,7 @@ final class TaskService extends Service {
 	@Override
 	void stopDelivering() {
 		this.ready.clear();
+		this.ahead.stop((_) -> true);
 	}
 
 	@Override
@@ -796,7 +887,7 @@ final class TaskService extends Service {
 				.filter((assigned) -> assigned.consumer().session() == session)
 				.count() > 1;
 			this.consumers.requests(session)
-				.forEach((request) -> cancel(request, (token) -> abandoned(running(token), several, context), context));
+				.forEach((request) -> cancel(request, (token) -> abandoned(token, several, context), context));
 			assign(context);
 		}
 	}
@@ -814,15 +905,23 @@ final class TaskService extends Service {
 	@Override
 	Result.Summary summary(Context context) {
 		RetryCounter retries = retries();
-		return summaryOf(0, new Result.Figure("pending", this.backlog.pendingCount()),
-				new Result.Figure("running", this.running.size()), new Result.Figure("completed", this.completed),
-				new Result.Figure("consumers", this.consumers.size()),
+		return summaryOf(0, new Result.Figure("pending", pendingCount()), new Result.Figure("running", runningCount()),
+				new Result.Figure("completed", this.completed), new Result.Figure("consumers", this.consumers.size()),
 				new Result.Figure("delayed", this.backlog.delayed().size()),
 				new Result.Figure("dead", this.backlog.dead().size()), new Result.Figure("paused", this.paused ? 1 : 0),
 				new Result.Figure("clusterConcurrency", this.clusterConcurrency),
 				new Result.Figure("blockedKeys", this.backlog.blockedKeys()),
 				new Result.Figure("retrying", retries.retrying()),
 				new Result.Figure(Result.Figure.FAILING, retries.failing()));
+	}
+
+	// To users, a task that was taken ahead is still waiting.
+	private int pendingCount() {
+		return this.backlog.pendingCount() + this.ahead.size();
+	}
+
+	private int runningCount() {
+		return this.running.size() - this.ahead.size();
 	}
 
 	private RetryCounter retries() {
@@ -833,10 +932,10 @@ final class TaskService extends Service {
 	Result read(Query query, Context context) {
 		if (query instanceof TaskMessages.Count) {
 			RetryCounter retries = retries();
-			return new TaskMessages.Counts(this.backlog.pendingCount(), this.running.size(), this.completed,
-					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size(), this.paused,
-					this.clusterConcurrency, this.backlog.blockedKeys(), capacity(), retries.retrying(),
-					retries.failing(), this.backlog.groups().namedCount(), this.backlog.groups().pausedCount(),
+			return new TaskMessages.Counts(pendingCount(), runningCount(), this.completed, this.consumers.size(),
+					this.backlog.delayed().size(), this.backlog.dead().size(), this.paused, this.clusterConcurrency,
+					this.backlog.blockedKeys(), capacity(), retries.retrying(), retries.failing(),
+					this.backlog.groups().namedCount(), this.backlog.groups().pausedCount(),
 					this.admission.filler(context));
 		}
 		if (query instanceof TaskMessages.Page page) {
@@ -861,6 +960,7 @@ final class TaskService extends Service {
 			return this.backlog.exports().pageAfter(export.after(), this::wantedTasks, context.time());
 		}
 		return switch (query) {
+			case TaskAheadMessages.OpenRecalls _ -> new Result.Number(this.ahead.openRecalls());
 			case TaskGroupMessages.Size size -> TaskGroupQueries.size(size, this.backlog, context);
 			case TaskGroupMessages.Largest largest ->
 				TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);
@@ -932,9 +1032,10 @@ final class TaskService extends Service {
 		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
 		Iterator<SnapshotPart> chunks = new SnapshotChunks<>(head, tasks, (task) -> task.get().size(),
 				(part) -> new Tasks(part.stream().map(Supplier::get).toList()));
-		return new Concatenation(
-				List.<Iterator<? extends SnapshotPart>>of(chunks, this.backlog.groups().capture().iterator())
-					.iterator());
+		return new Concatenation(List
+			.<Iterator<? extends SnapshotPart>>of(chunks, this.backlog.groups().capture().iterator(),
+					this.ahead.capture().iterator())
+			.iterator());
 	}
 
 	/**
@@ -964,6 +1065,7 @@ final class TaskService extends Service {
 				this.backlog.updateTimer(context);
 			}
 			case TaskSnapshot.GroupTurns turns -> this.backlog.groups().restore(turns);
+			case TaskSnapshot.Ahead taken -> this.ahead.restore(taken);
 			default -> restore((Tasks) part, context);
 		}
 	}

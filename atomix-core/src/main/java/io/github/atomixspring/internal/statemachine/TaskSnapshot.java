@@ -92,6 +92,18 @@ final class TaskSnapshot {
 	}
 
 	/**
+	 * What a consumer takes ahead of its workers. It follows the tasks.
+	 *
+	 * @param allowed how many tasks it takes ahead
+	 * @param tokens the assignments for which it had no free worker
+	 * @param recalled whether it has yet to answer a recall
+	 */
+	@Kind(390)
+	record Ahead(Request consumer, int allowed, List<Long> tokens, boolean recalled) implements SnapshotPart {
+
+	}
+
+	/**
 	 * A consumer.
 	 *
 	 * @param consumer its session and number

@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @param clusterConcurrency how many tasks run at a time in the cluster, or 0 for any
  * number
  * @param groupConcurrency the same for each group
- * @param prefetch how many tasks the listener takes ahead of its workers
+ * @param prefetch how many tasks the listener takes ahead of its workers, or null if that
+ * depends on how short they are
  * @param timeout how long an attempt may take, or zero for any time
  * @param jitter by how much the first backoff varies
  * @param records gives the completion record of a task, or is null without
  * {@code exactlyOnce}
  */
-record TaskLimits(int clusterConcurrency, int groupConcurrency, int prefetch, Duration timeout, Duration jitter,
-		ExactlyOnce.@Nullable Source records) {
+record TaskLimits(int clusterConcurrency, int groupConcurrency, @Nullable Integer prefetch, Duration timeout,
+		Duration jitter, ExactlyOnce.@Nullable Source records) {
 
 	static final TaskLimits NONE = new TaskLimits(0, 0, 0, Duration.ZERO, Duration.ZERO, null);
 
