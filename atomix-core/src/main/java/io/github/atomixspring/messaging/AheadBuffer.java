@@ -49,7 +49,7 @@ final class AheadBuffer {
 	/**
 	 * When each task has begun that occupies a worker.
 	 */
-	private final Map<Delivery, Long> working = new HashMap<>();
+	private final Map<LocalDelivery, Long> working = new HashMap<>();
 
 	private final LocalConsumer consumer;
 
@@ -92,7 +92,7 @@ final class AheadBuffer {
 		this.onTakingAhead = onTakingAhead;
 	}
 
-	void add(Delivery delivery) {
+	void add(LocalDelivery delivery) {
 		this.waiting.put(delivery.assignment().token(), new Waiting(delivery, now()));
 		advance();
 	}
@@ -100,7 +100,7 @@ final class AheadBuffer {
 	/**
 	 * Frees the worker of a task whose outcome has been sent.
 	 */
-	void ended(Delivery delivery, Command outcome) {
+	void ended(LocalDelivery delivery, Command outcome) {
 		Long since = this.working.remove(delivery);
 		if (since == null) {
 			return;
@@ -116,7 +116,7 @@ final class AheadBuffer {
 		advance();
 	}
 
-	void revoked(Delivery delivery) {
+	void revoked(LocalDelivery delivery) {
 		this.working.remove(delivery);
 		this.waiting.remove(delivery.assignment().token());
 	}
@@ -239,7 +239,7 @@ final class AheadBuffer {
 
 	}
 
-	private record Waiting(Delivery delivery, long since) {
+	private record Waiting(LocalDelivery delivery, long since) {
 
 	}
 

@@ -29,7 +29,7 @@ final class DeliveredTask<T> extends AbstractDeliveredTask<T> {
 
 	private final T value;
 
-	DeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, Encoding<T> encoding) {
+	DeliveredTask(PrimitiveSession session, PrimitiveId queue, LocalDelivery delivery, Encoding<T> encoding) {
 		super(session, queue, delivery);
 		this.value = encoding.decode(delivery.content());
 	}

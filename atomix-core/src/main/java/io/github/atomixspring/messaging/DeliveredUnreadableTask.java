@@ -37,7 +37,8 @@ final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implemen
 
 	private final CodecException reason;
 
-	DeliveredUnreadableTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, CodecException reason) {
+	DeliveredUnreadableTask(PrimitiveSession session, PrimitiveId queue, LocalDelivery delivery,
+			CodecException reason) {
 		super(session, queue, delivery);
 		this.reason = reason;
 	}

@@ -87,7 +87,7 @@ final class LocalConsumers {
 	 * @return the registration, once the cluster knows of it
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
-			Consumer<Delivery> receiver) {
+			Consumer<LocalDelivery> receiver) {
 		return add(command, ConsumerLimits.NONE, executor, receiver, null);
 	}
 
@@ -96,7 +96,7 @@ final class LocalConsumers {
 	 * @param onTakingAhead called when it asks for tasks ahead, or null if it never does
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, ConsumerLimits limits,
-			Executor executor, Consumer<Delivery> receiver, @Nullable Runnable onTakingAhead) {
+			Executor executor, Consumer<LocalDelivery> receiver, @Nullable Runnable onTakingAhead) {
 		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {

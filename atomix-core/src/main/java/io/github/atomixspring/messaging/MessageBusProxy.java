@@ -98,8 +98,8 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 				session().newSerialExecutor(), (delivery) -> handle(consumer, delivery, encoding, encoder, handler)));
 	}
 
-	private <M, R> void handle(String consumer, Delivery delivery, Encoding<M> encoding, Function<R, byte[]> encoder,
-			MessageHandler<M, R> handler) {
+	private <M, R> void handle(String consumer, LocalDelivery delivery, Encoding<M> encoding,
+			Function<R, byte[]> encoder, MessageHandler<M, R> handler) {
 		long token = delivery.assignment().token();
 		Command reply = failure(token, "an error");
 		try {

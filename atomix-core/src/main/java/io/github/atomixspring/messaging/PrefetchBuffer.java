@@ -50,11 +50,12 @@ final class PrefetchBuffer {
 
 	private final Executor executor;
 
-	private final Consumer<Delivery> receiver;
+	private final Consumer<LocalDelivery> receiver;
 
 	private int idleWorkers;
 
-	PrefetchBuffer(PrimitiveId queue, int workers, Scheduler clock, Executor executor, Consumer<Delivery> receiver) {
+	PrefetchBuffer(PrimitiveId queue, int workers, Scheduler clock, Executor executor,
+			Consumer<LocalDelivery> receiver) {
 		this.queue = queue;
 		this.idleWorkers = workers;
 		this.clock = clock;
@@ -62,13 +63,13 @@ final class PrefetchBuffer {
 		this.receiver = receiver;
 	}
 
-	void add(Delivery delivery) {
+	void add(LocalDelivery delivery) {
 		if (takeWorkerOrWait(delivery)) {
 			this.executor.execute(() -> work(delivery));
 		}
 	}
 
-	private synchronized boolean takeWorkerOrWait(Delivery delivery) {
+	private synchronized boolean takeWorkerOrWait(LocalDelivery delivery) {
 		if (this.idleWorkers > 0) {
 			this.idleWorkers--;
 			return true;
@@ -82,8 +83,8 @@ final class PrefetchBuffer {
 		return false;
 	}
 
-	private void work(@Nullable Delivery first) {
-		Delivery delivery = first;
+	private void work(@Nullable LocalDelivery first) {
+		LocalDelivery delivery = first;
 		while (delivery != null && finishes(delivery)) {
 			delivery = next();
 		}
@@ -94,7 +95,7 @@ final class PrefetchBuffer {
 	 * @return whether this thread can take the next one. Otherwise the executor does that
 	 * when the task has ended
 	 */
-	private boolean finishes(Delivery delivery) {
+	private boolean finishes(LocalDelivery delivery) {
 		boolean finished = false;
 		try (Registration scope = CallerHolds.scope()) {
 			this.receiver.accept(delivery);
@@ -108,9 +109,9 @@ final class PrefetchBuffer {
 		}
 	}
 
-	private @Nullable Delivery next() {
+	private @Nullable LocalDelivery next() {
 		for (Waiting first = pollOrBecomeIdle(); first != null; first = pollOrBecomeIdle()) {
-			Delivery delivery = first.delivery();
+			LocalDelivery delivery = first.delivery();
 			if (delivery.isHeld() && this.clock.nanoTime() - first.since() <= MAX_WAIT.toNanos()) {
 				return delivery;
 			}
@@ -127,7 +128,7 @@ final class PrefetchBuffer {
 		return this.waiting.poll();
 	}
 
-	private record Waiting(Delivery delivery, long since) {
+	private record Waiting(LocalDelivery delivery, long since) {
 
 	}
 

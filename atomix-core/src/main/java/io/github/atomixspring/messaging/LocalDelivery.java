@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task or message that the cluster has assigned to a consumer of this node.
  */
-final class Delivery {
+final class LocalDelivery {
 
 	private final LocalConsumer localConsumer;
 
@@ -65,7 +65,7 @@ final class Delivery {
 
 	private volatile @Nullable UnknownOutcomeException markOutcomeUnknown;
 
-	Delivery(LocalConsumer localConsumer, Assignment assignment, byte[] content, long session, NodeFencing node,
+	LocalDelivery(LocalConsumer localConsumer, Assignment assignment, byte[] content, long session, NodeFencing node,
 			String queue) {
 		this.localConsumer = localConsumer;
 		this.assignment = assignment;
@@ -186,12 +186,12 @@ final class Delivery {
 
 			@Override
 			public boolean isHeld() {
-				return Delivery.this.isHeld();
+				return LocalDelivery.this.isHeld();
 			}
 
 			@Override
 			public boolean isWaived() {
-				return Delivery.this.settledWhileHeld;
+				return LocalDelivery.this.settledWhileHeld;
 			}
 
 		};
