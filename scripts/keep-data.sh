@@ -2,7 +2,7 @@
 # Has a release write data of all kinds into directories, backups, a registry and an archive,
 # and certificates that prove a secret. It keeps them with what the release answers, for the
 # tests that open them with all later ones: src/test/resources/released/NAME of atomix-core and,
-# for jobs, the outbox, completion records, caches and an export, of
+# for jobs, the outbox, completion marks, caches and an export, of
 # atomix-spring-boot-autoconfigure. JAR is that of atomix-core, in a built checkout or in a
 # Maven repository, where the jar of the other module is found too.
 # Usage: scripts/keep-data.sh NAME COMMIT|JAR [option of Maven ...]

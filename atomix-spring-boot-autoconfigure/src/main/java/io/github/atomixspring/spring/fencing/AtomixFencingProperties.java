@@ -72,7 +72,7 @@ public class AtomixFencingProperties {
 	private List<String> transactionManagers = new ArrayList<>();
 
 	/**
-	 * Time after which a completion record of exactlyOnce is deleted, at least one hour.
+	 * Time after which a completion mark of exactlyOnce is deleted, at least one hour.
 	 * The rows of locks and tasks are deleted after one hour. Zero keeps all rows.
 	 */
 	private Duration retention = Duration.ofDays(7);

@@ -31,7 +31,7 @@ import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
- * The completion records of one task queue or job, in the fence table. The token of a
+ * The completion marks of one task queue or job, in the fence table. The token of a
  * record is the <em>position</em> of its work: the ID of a task, or the time of a tick.
  * Until the last write of its transaction, it is {@link #BEGUN}, with
  * {@linkplain PostgresCompletion#begin one exception}.

@@ -49,8 +49,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.Assert;
 
 /**
- * Gives out the completion records of one method with {@code exactlyOnce}, and has old
- * ones deleted.
+ * Gives out the completion marks of one method with {@code exactlyOnce}, and has old ones
+ * deleted.
  *
  * @since 0.1.0
  * @hidden
@@ -172,7 +172,7 @@ public final class ExactlyOnce {
 			long now = ExactlyOnce.this.scheduler.nanoTime();
 			Reading known = this.reading;
 			if (known == null || now - known.readAt() > LOW_WATERMARK_CACHE_NANOS) {
-				known = new Reading(onOwnConnection("Reading the completion records of '" + this.name + "'",
+				known = new Reading(onOwnConnection("Reading the completion marks of '" + this.name + "'",
 						this.table::lowWatermarks), now);
 				this.reading = known;
 			}
@@ -183,13 +183,13 @@ public final class ExactlyOnce {
 			try {
 				Unfinished work = unfinished.get();
 				if (work.oldest() > 0) {
-					onOwnConnection("Deleting completion records",
+					onOwnConnection("Deleting completion marks",
 							(connection) -> this.table.cleanUp(connection, work, ExactlyOnce.this.retention))
 						.ifPresent(this::warnOfOldWork);
 				}
 			}
 			catch (RuntimeException ex) {
-				String message = "Old completion records of '" + this.name
+				String message = "Old completion marks of '" + this.name
 						+ "' could not be deleted; this will be retried in an hour: " + ex;
 				if (StartupDelay.explains(ex)) {
 					logger.debug(message);
@@ -205,7 +205,7 @@ public final class ExactlyOnce {
 				logger.warn("The table " + ExactlyOnce.this.database.table() + " grows, because the "
 						+ (this.tasks ? "task " + position : "tick " + Instant.ofEpochMilli(position)) + " of '"
 						+ this.name
-						+ "' keeps all later completion records of exactlyOnce beyond atomix.fencing.retention. "
+						+ "' keeps all later completion marks of exactlyOnce beyond atomix.fencing.retention. "
 						+ (this.tasks ? "Retry it if it is dead, and give tasks with long delays their own queue"
 								: "Let that tick run")
 						+ ". If it is gone, the cleanup resumes within a day, unless it belongs to another cluster named '"
@@ -266,7 +266,7 @@ public final class ExactlyOnce {
 			ExactlyOnce.this.transactions.endWith(() -> complete(completion.get()));
 			if (this.position < Objects.requireNonNull(this.lowWatermark)) {
 				throw new WorkInDoubtException(this, "it may have been done already. "
-						+ "Completion records of its age have been deleted after atomix.fencing.retention");
+						+ "Completion marks of its age have been deleted after atomix.fencing.retention");
 			}
 			return true;
 		}

@@ -92,7 +92,7 @@ final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableBean {
 		this.databases = databases;
 		this.retention = retention;
 		this.scheduler = scheduler;
-		this.cleaner = scheduler.newEventLoop("atomix-completion-records");
+		this.cleaner = scheduler.newEventLoop("atomix-completion-marks");
 	}
 
 	@Override

@@ -29,8 +29,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks a begun completion record as done on PostgreSQL, where a method can change the
- * user and the role of its transaction, or make it read-only. It sends one statement at a
+ * Marks a begun completion mark as done on PostgreSQL, where a method can change the user
+ * and the role of its transaction, or make it read-only. It sends one statement at a
  * time. {@link CompletionPipeline} is the faster way for the usual case.
  *
  * @param writer who has begun the record

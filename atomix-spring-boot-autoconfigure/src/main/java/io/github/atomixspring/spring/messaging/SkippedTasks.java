@@ -82,7 +82,7 @@ final class SkippedTasks implements ProblemRegister.Source {
 						+ "). If that lasts, check the database and the privileges of its user";
 			}
 		}
-		return (this.exactlyOnce ? "the completion record of exactlyOnce could not be written, or " : "")
+		return (this.exactlyOnce ? "the completion mark of exactlyOnce could not be written, or " : "")
 				+ "an advice has not let the call reach the listener's method. If the advice is meant to filter out "
 				+ "tasks, let it call Task.complete(), or set atomix.listeners.advice-settles-tasks=true";
 	}

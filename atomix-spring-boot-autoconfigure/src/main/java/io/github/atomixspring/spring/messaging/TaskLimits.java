@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * depends on how short they are
  * @param timeout how long an attempt may take, or zero for any time
  * @param jitter by how much the first backoff varies
- * @param records gives the completion record of a task, or is null without
+ * @param records gives the completion mark of a task, or is null without
  * {@code exactlyOnce}
  */
 record TaskLimits(int clusterConcurrency, int groupConcurrency, @Nullable Integer prefetch, Duration timeout,

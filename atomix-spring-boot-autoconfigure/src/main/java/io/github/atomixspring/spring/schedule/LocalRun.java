@@ -79,8 +79,7 @@ final class LocalRun implements JobRun {
 
 	/**
 	 * Creates a run.
-	 * @param record the completion record of the tick, or null without
-	 * {@code exactlyOnce}
+	 * @param record the completion mark of the tick, or null without {@code exactlyOnce}
 	 * @param finish is called once, when the work has ended or is left behind
 	 */
 	LocalRun(JobDefinition job, JobExecution execution, LockHandle lock, Scheduler scheduler,

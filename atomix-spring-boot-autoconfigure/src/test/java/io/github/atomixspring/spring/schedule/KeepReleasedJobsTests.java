@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the jobs, the outbox, completion records, caches and an export of another release
+ * Keeps the jobs, the outbox, completion marks, caches and an export of another release
  * under the name {@code keep.as}. The system properties {@code keep.from} and
  * {@code keep.spring} name its core and its Spring library. Run by
  * {@code scripts/keep-data.sh}.

@@ -173,7 +173,7 @@ final class Transfers {
 			skipped |= host.log().contains(line);
 		}
 		long bookings = this.statements.bookings(work);
-		strike.prove(skipped || bookings > 1, (skipped) ? "it came again, and its completion record was found"
+		strike.prove(skipped || bookings > 1, (skipped) ? "it came again, and its completion mark was found"
 				: "it was booked %d times".formatted(bookings));
 	}
 

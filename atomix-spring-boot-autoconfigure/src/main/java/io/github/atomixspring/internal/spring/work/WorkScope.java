@@ -81,7 +81,7 @@ public final class WorkScope {
 
 	private boolean timeoutCanceled;
 
-	/** Whether the call has come to its completion record. */
+	/** Whether the call has come to its completion mark. */
 	private volatile boolean recording;
 
 	private volatile boolean refused;

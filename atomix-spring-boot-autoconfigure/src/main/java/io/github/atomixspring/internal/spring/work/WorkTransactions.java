@@ -275,7 +275,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	public @Nullable Object runInOne(String name, Invoker work) throws Throwable {
 		List<OpenTransaction> open = WorkThread.transactions();
 		Assert.state(open.stream().allMatch((transaction) -> transaction.manager() == this.manager), () -> name
-				+ " runs in a transaction of another manager than that of its completion record. Name the manager in its @Transactional");
+				+ " runs in a transaction of another manager than that of its completion mark. Name the manager in its @Transactional");
 		TransactionExecution given = (!open.isEmpty() && WorkThread.isInTransaction()) ? open.getLast().status() : null;
 		DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
 		definition.setName(name);

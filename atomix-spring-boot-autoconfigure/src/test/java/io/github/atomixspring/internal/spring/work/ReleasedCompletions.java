@@ -42,12 +42,12 @@ import org.springframework.transaction.PlatformTransactionManager;
 import static org.awaitility.Awaitility.await;
 
 /**
- * An application with {@code exactlyOnce} whose completion records are kept for tests, as
- * a script of H2, with a backup from before any work was done. Of three tasks and of
- * three ticks, the first is behind the low watermark and has lost its record, the second
- * has a record, and the third has never run. It runs with the libraries of an earlier
- * release as well. Do not change what it writes, because data with it is kept: write
- * something new under another name.
+ * An application with {@code exactlyOnce} whose completion marks are kept for tests, as a
+ * script of H2, with a backup from before any work was done. Of three tasks and of three
+ * ticks, the first is behind the low watermark and has lost its record, the second has a
+ * record, and the third has never run. It runs with the libraries of an earlier release
+ * as well. Do not change what it writes, because data with it is kept: write something
+ * new under another name.
  */
 public final class ReleasedCompletions {
 

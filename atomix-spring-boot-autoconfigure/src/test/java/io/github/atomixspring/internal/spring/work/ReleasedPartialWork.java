@@ -30,7 +30,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Keeps the completion records of a task and a tick that have committed only a part of
+ * Keeps the completion marks of a task and a tick that have committed only a part of
  * their work, in the same form as {@link ReleasedCompletions}. It runs with the libraries
  * of an earlier release as well. Do not change what it writes, because data with it is
  * kept.
