@@ -121,7 +121,7 @@ class RateCreditSimulationTests {
 
 		private final StateLog log = StateLog.atLatestLevel(false);
 
-		private final long session = this.log.open("all", Duration.ofDays(1).toMillis());
+		private final long session = this.log.openCurrent("all", Duration.ofDays(1).toMillis());
 
 		/** When each call got its permit, from the cluster or on credit. */
 		private final Map<Long, List<Long>> permitted = new HashMap<>();

@@ -55,7 +55,7 @@ class RateCreditsTests {
 
 	private final StateLog log = StateLog.atLatestLevel(false);
 
-	private final long session = this.log.open("a", Duration.ofDays(1).toMillis());
+	private final long session = this.log.openCurrent("a", Duration.ofDays(1).toMillis());
 
 	private final VirtualTime time = new VirtualTime(1);
 
@@ -74,6 +74,17 @@ class RateCreditsTests {
 		assertThat(this.sent).hasSize(1);
 		credit.close();
 		assertThat(take(-2000, LIMIT)).isEqualTo(LIMIT - 1);
+	}
+
+	@Test
+	void nobodyGetsCreditBesideASessionOfThePreviousRelease() {
+		PermitCredit credit = credit(this.process);
+		long earlier = this.log.open("earlier", Duration.ofDays(1).toMillis());
+		this.time.runFor(Duration.ofSeconds(1));
+		assertThat(credit.tryPass(NAME)).isFalse();
+		this.log.close(earlier);
+		this.time.runFor(Duration.ofSeconds(1));
+		assertThat(credit.tryPass(NAME)).isTrue();
 	}
 
 	@Test

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 
 /**
@@ -125,6 +126,14 @@ final class StateLog {
 
 	long open(String node, long timeout) {
 		String token = "token-" + (++this.tokens);
+		return append(new LogEntry.Open(token, node, timeout)).opened().get(token);
+	}
+
+	/**
+	 * Opens a session that has the revision of this software.
+	 */
+	long openCurrent(String node, long timeout) {
+		String token = Revision.token("token-" + (++this.tokens));
 		return append(new LogEntry.Open(token, node, timeout)).opened().get(token);
 	}
 

@@ -49,7 +49,8 @@ import org.springframework.util.Assert;
  * managers in {@code atomix.fencing.transaction-managers} if you list any. Another
  * manager is fenced if its database has the table.
  * <li>All other transactions of a thread, such as those of JTA, Oracle or SQL Server,
- * only get the {@link CommitCheck}. Reactive transactions are not checked.
+ * only get the {@link CommitCheck}. So does a reactive transaction in which the guarded
+ * method takes part. Other reactive transactions are not checked.
  * <li>Outside of transactions, a {@code JdbcTemplate}, {@code JdbcClient} or
  * {@code SimpleJdbcInsert} is fenced if it is a bean or in a field of a bean. Under a
  * lock, each statement or batch that changes rows gets a fenced transaction of its own.
