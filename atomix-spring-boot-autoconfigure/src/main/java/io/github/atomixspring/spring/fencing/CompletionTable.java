@@ -31,15 +31,15 @@ import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
- * The completion marks of one task queue or job, in the fence table. The token of a
- * record is the <em>position</em> of its work: the ID of a task, or the time of a tick.
- * Until the last write of its transaction, it is {@link #BEGUN}, with
+ * The completion marks of one task queue or job, in the fence table. The token of a mark
+ * is the <em>position</em> of its work: the ID of a task, or the time of a tick. Until
+ * the last write of its transaction, it is {@link #BEGUN}, with
  * {@linkplain PostgresCompletion#begin one exception}.
  * <p>
- * A record is only deleted when it is older than the retention, and the cluster has no
- * work left at or before its position. An older backup can bring such work back. So a
- * further row holds the <em>low watermark</em>, the position below which a missing record
- * proves nothing. It is raised well before records are deleted, so that it can be cached.
+ * A mark is only deleted when it is older than the retention, and the cluster has no work
+ * left at or before its position. An older backup can bring such work back. So a further
+ * row holds the <em>low watermark</em>, the position below which a missing mark proves
+ * nothing. It is raised well before marks are deleted, so that it can be cached.
  * <p>
  * Clusters with the same name share these rows, and a younger one has greater IDs. Each
  * cleanup therefore leaves a <em>retention hold</em> for the oldest work of its cluster,
@@ -49,7 +49,7 @@ import io.github.atomixspring.spring.fencing.ExactlyOnce.Unfinished;
 final class CompletionTable {
 
 	/**
-	 * Greater than any position, so that no release deletes the record of partial work.
+	 * Greater than any position, so that no release deletes the mark of partial work.
 	 */
 	static final long BEGUN = Long.MAX_VALUE;
 
@@ -80,7 +80,7 @@ final class CompletionTable {
 	}
 
 	/**
-	 * Writes a record in the transaction of a connection.
+	 * Writes a mark in the transaction of a connection.
 	 * @return nothing if it is committed already
 	 */
 	Optional<Completion> begin(Connection connection, String id, long position) throws SQLException {
@@ -135,7 +135,7 @@ final class CompletionTable {
 	}
 
 	/**
-	 * Returns whether the record that an insert has met is only begun.
+	 * Returns whether the mark that an insert has met is only begun.
 	 */
 	boolean isPartial(Connection connection, String id) throws SQLException {
 		return query(connection, "TOKEN", "NAME = ?" + this.database.dialect().readLatest(), this.prefix + id) == BEGUN;
@@ -155,9 +155,9 @@ final class CompletionTable {
 	}
 
 	/**
-	 * Deletes the records that an earlier call has put behind the low watermark, and
-	 * raises it.
-	 * @return the position of the work that keeps expired records, if there are any
+	 * Deletes the marks that an earlier call has put behind the low watermark, and raises
+	 * it.
+	 * @return the position of the work that keeps expired marks, if there are any
 	 */
 	OptionalLong cleanUp(Connection connection, Unfinished work, Duration retention) throws SQLException {
 		long now = this.database.readEpochSeconds(connection);
@@ -179,7 +179,7 @@ final class CompletionTable {
 		long[] newest = FenceRange.ofNumbered(this.database, this.prefix)
 			.scan(connection, obsolete, finished, heldBack)
 			.maxTokens();
-		// The cluster of the first low watermark may have deleted any record of this one.
+		// The cluster of the first low watermark may have deleted any mark of this one.
 		raise(connection, row, current, (current == 0 && !row.equals(this.lowWatermark)) ? oldest - 1 : newest[0]);
 		return (newest[1] > 0) ? OptionalLong.of(oldest) : OptionalLong.empty();
 	}
@@ -213,12 +213,12 @@ final class CompletionTable {
 	}
 
 	/**
-	 * The last write of a transaction that has begun a record.
+	 * The last write of a transaction that has begun a mark.
 	 */
 	interface Completion {
 
 		/**
-		 * Marks the record as done.
+		 * Sets the mark to done.
 		 * @return false if the database has rolled it back
 		 */
 		boolean write(Connection connection, long position) throws SQLException;
