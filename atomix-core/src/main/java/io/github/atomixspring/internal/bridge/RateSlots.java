@@ -116,6 +116,13 @@ public record RateSlots(List<Slot> list) {
 		return this.list.stream().mapToLong(Slot::permits).sum();
 	}
 
+	/**
+	 * Returns how many permits come back when a timer ends.
+	 */
+	public long permits(int timer) {
+		return this.list.stream().filter((slot) -> slot.timer() == timer).mapToLong(Slot::permits).sum();
+	}
+
 	public List<Integer> timers() {
 		return this.list.stream().map(Slot::timer).distinct().toList();
 	}

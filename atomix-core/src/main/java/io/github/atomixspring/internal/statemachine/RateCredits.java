@@ -114,11 +114,20 @@ final class RateCredits {
 		RateSlots slots = (name < 0) ? RateWindows.decode(update.value()) : null;
 		// The entry of a name lives a millisecond longer than its period.
 		long period = update.timeToLive() - 1;
-		return slots != null && holders(cells).stream()
-			.map(CreditHolder::limit)
-			.distinct()
-			.anyMatch((limit) -> slots.total() <= limit
-					&& slots.total() + heldBack(cells, name, limit, period, context) > limit);
+		return slots != null && !givesBack(slots, cells.map().get(new Bytes(update.key())))
+				&& holders(cells).stream()
+					.map(CreditHolder::limit)
+					.distinct()
+					.anyMatch((limit) -> slots.total() <= limit
+							&& slots.total() + heldBack(cells, name, limit, period, context) > limit);
+	}
+
+	// A permit that is taken can replace one that has expired, so the total proves
+	// nothing.
+	private static boolean givesBack(RateSlots slots, @Nullable Cell cell) {
+		RateSlots stored = (cell != null) ? RateWindows.decode(cell.value()) : null;
+		return stored != null
+				&& slots.timers().stream().allMatch((timer) -> slots.permits(timer) <= stored.permits(timer));
 	}
 
 	private static List<CreditHolder> holders(Cells cells) {

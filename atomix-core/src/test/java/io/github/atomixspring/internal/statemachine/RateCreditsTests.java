@@ -186,6 +186,13 @@ class RateCreditsTests {
 	}
 
 	@Test
+	void compareAndSetCanGiveAPermitBackWhateverIsHeldBack() {
+		credit(this.process);
+		assertThat(write(LIMIT + 1)).isInstanceOf(Result.Updated.class);
+		assertThat(write(LIMIT)).isInstanceOf(Result.Updated.class);
+	}
+
+	@Test
 	void invalidReportsAreRefused() {
 		assertThat(List.of(report(LIMIT - 1, PERIOD, NAME), report(LIMIT, 0, NAME), report(LIMIT, Long.MAX_VALUE, NAME),
 				report(LIMIT, PERIOD, 1)))
