@@ -17,9 +17,9 @@
 package io.github.atomixspring.messaging;
 
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -44,12 +44,18 @@ final class AheadBuffer {
 	 */
 	static final Duration MAX_WAIT = Duration.ofMillis(200);
 
+	/**
+	 * Nothing is taken ahead beside a task that has run for so long. After a crash, all
+	 * of them would be suspects, and would have to wait until it has run again.
+	 */
+	static final Duration LONG_TASK = Duration.ofSeconds(1);
+
 	private final TreeMap<Long, Waiting> waiting = new TreeMap<>();
 
 	/**
-	 * When each task has begun that occupies a worker.
+	 * When each task has begun that occupies a worker, with the oldest first.
 	 */
-	private final Map<LocalDelivery, Long> working = new HashMap<>();
+	private final SequencedMap<LocalDelivery, Long> working = new LinkedHashMap<>();
 
 	private final LocalConsumer consumer;
 
@@ -62,8 +68,6 @@ final class AheadBuffer {
 	private final int workers;
 
 	private final TaskPace pace;
-
-	private final Runnable onTakingAhead;
 
 	private State state = State.OFF;
 
@@ -81,15 +85,13 @@ final class AheadBuffer {
 
 	private boolean watching;
 
-	AheadBuffer(LocalConsumer consumer, PrimitiveSession session, PrimitiveId queue, Mailbox mailbox, int workers,
-			Runnable onTakingAhead) {
+	AheadBuffer(LocalConsumer consumer, PrimitiveSession session, PrimitiveId queue, Mailbox mailbox, int workers) {
 		this.consumer = consumer;
 		this.session = session;
 		this.queue = queue;
 		this.mailbox = mailbox;
 		this.workers = workers;
 		this.pace = new TaskPace(workers);
-		this.onTakingAhead = onTakingAhead;
 	}
 
 	void add(LocalDelivery delivery) {
@@ -105,15 +107,21 @@ final class AheadBuffer {
 		if (since == null) {
 			return;
 		}
-		if (outcome instanceof TaskMessages.Settle || outcome instanceof TaskMessages.Fail) {
+		if (outcome instanceof TaskMessages.Settle settle && settle.done() && settle.dropped() == null
+				&& !runsLongTask()) {
 			this.pace.add(now() - since);
 			adjust();
 		}
 		else {
-			// A postponed task may keep its place, and the others must not pass it.
+			// A postponed task may keep its place, and the others must not pass it. A
+			// failure may be an outage, in which each of them would use an attempt.
 			giveBack();
 		}
 		advance();
+	}
+
+	private boolean runsLongTask() {
+		return !this.working.isEmpty() && now() - this.working.firstEntry().getValue() >= LONG_TASK.toNanos();
 	}
 
 	void revoked(LocalDelivery delivery) {
@@ -129,7 +137,6 @@ final class AheadBuffer {
 		}
 		this.allowed = tasks;
 		this.state = State.TAKING;
-		this.onTakingAhead.run();
 		this.session.submit(new TaskAheadMessages.Allow(this.queue, this.consumer.number(), tasks))
 			.whenComplete((_, ex) -> {
 				if (ex != null) {

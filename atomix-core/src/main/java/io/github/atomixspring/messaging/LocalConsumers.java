@@ -88,15 +88,15 @@ final class LocalConsumers {
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
 			Consumer<LocalDelivery> receiver) {
-		return add(command, ConsumerLimits.NONE, executor, receiver, null);
+		return add(command, ConsumerLimits.NONE, executor, receiver, false);
 	}
 
 	/**
 	 * Adds a consumer with limits for the whole cluster.
-	 * @param onTakingAhead called when it asks for tasks ahead, or null if it never does
+	 * @param takesAhead whether it takes short tasks ahead
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, ConsumerLimits limits,
-			Executor executor, Consumer<LocalDelivery> receiver, @Nullable Runnable onTakingAhead) {
+			Executor executor, Consumer<LocalDelivery> receiver, boolean takesAhead) {
 		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {
@@ -104,7 +104,7 @@ final class LocalConsumers {
 			}
 			long number = this.nextNumber++;
 			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
-					limits, this.operations, executor, receiver, onTakingAhead);
+					limits, this.operations, executor, receiver, takesAhead);
 			this.localConsumers.put(number, localConsumer);
 			return Futures.registered(localConsumer.open(), () -> remove(localConsumer));
 		});

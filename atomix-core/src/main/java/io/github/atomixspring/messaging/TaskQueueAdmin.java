@@ -78,7 +78,8 @@ public interface TaskQueueAdmin {
 	CompletableFuture<Boolean> retry(String queue, long id);
 
 	/**
-	 * Deletes a task that is not running.
+	 * Deletes a task that is not running. Tasks that a listener has taken ahead are
+	 * listed as running, so pause the queue first to reach those too.
 	 * @param queue the name of the queue
 	 * @param id the id of the task
 	 * @return whether the queue had such a task

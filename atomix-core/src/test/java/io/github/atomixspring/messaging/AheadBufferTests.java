@@ -202,6 +202,40 @@ class AheadBufferTests {
 		assertThat(this.node.values()).containsExactly("a");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void noTaskAheadBeginsAfterAFailureWhileTheClusterDoesNotAnswer(boolean dead) {
+		takeAhead();
+		this.node.session.unlink();
+		Task<String> failed = this.node.running.remove();
+		if (dead) {
+			failed.deadLetter(new IllegalStateException("The database is down"));
+		}
+		else {
+			failed.fail();
+		}
+		assertThat(this.node.values()).containsExactly("a");
+		this.node.session.link();
+		this.node.finishAll();
+		assertThat(this.node.values()).containsOnlyOnce("b", "c");
+	}
+
+	@Test
+	void takesNothingAheadBesideALongTask() {
+		warmUp(2, SHORT);
+		submit("long");
+		Task<String> longTask = this.node.running.remove();
+		this.cluster.advance(AheadBuffer.LONG_TASK);
+		run(2 * TaskPace.SAMPLES, SHORT);
+		submit("a", "b", "c");
+		assertThat(assigned()).isEqualTo(2);
+		this.node.finishAll();
+		longTask.complete();
+		run(2 * TaskPace.SAMPLES, SHORT);
+		submit("d", "e", "f");
+		assertThat(assigned()).isEqualTo(3);
+	}
+
 	@Test
 	void taskThatCrossesTheGiveBackNeitherPassesOthersNorRunsTwice() {
 		takeAhead();

@@ -137,12 +137,6 @@ public interface TaskDelivery {
 		}
 
 		/**
-		 * Called before its consumer asks for tasks ahead. It must not block.
-		 */
-		default void onTakingAhead() {
-		}
-
-		/**
 		 * Returns how many tasks of a group may run in the cluster, or zero for any
 		 * number.
 		 */

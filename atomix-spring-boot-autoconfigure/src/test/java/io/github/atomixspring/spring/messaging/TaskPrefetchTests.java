@@ -70,7 +70,7 @@ class TaskPrefetchTests {
 		try (ListenerCluster cluster = new ListenerCluster()) {
 			cluster.contextRunner().withBean(ShortTasks.class).run((context) -> {
 				ShortTasks listeners = context.getBean(ShortTasks.class);
-				List<String> queues = List.of("default", "off", "one");
+				List<String> queues = List.of("default", "off", "one", "once");
 				for (String name : queues) {
 					AsyncDistributedTaskQueue<Integer> queue = cluster.replica().taskQueue(name, Integer.class).async();
 					IntStream.range(0, TASKS / 10).mapToObj(queue::submit).toList().forEach(CompletableFuture::join);
@@ -83,7 +83,9 @@ class TaskPrefetchTests {
 					.filter((queue) -> queue.completed() == TASKS / 10)
 					.count() == queues.size());
 				assertThat(listeners.mostAssigned.get("default")).isGreaterThan(2);
-				assertThat(listeners.mostAssigned).containsEntry("off", 1).containsEntry("one", 2);
+				assertThat(listeners.mostAssigned).containsEntry("off", 1)
+					.containsEntry("one", 2)
+					.containsEntry("once", 1);
 			});
 		}
 	}
@@ -109,6 +111,11 @@ class TaskPrefetchTests {
 		@TaskListener(queue = "one", prefetch = "1")
 		void one(Integer task) {
 			countAssigned("one");
+		}
+
+		@TaskListener(queue = "once", maxAttempts = "1")
+		void once(Integer task) {
+			countAssigned("once");
 		}
 
 		private void countAssigned(String queue) {
