@@ -18,7 +18,11 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.bridge.CreditHolder;
 import io.github.atomixspring.internal.bridge.RateSlots;
@@ -91,15 +95,16 @@ final class RateCredits {
 	}
 
 	/**
-	 * Returns how many permits of a name may have been used without being counted.
+	 * Returns the entry of each holder that may have used a permit of a name without its
+	 * being counted.
 	 */
-	static long heldBack(Cells cells, long name, int limit, long period, Context context) {
+	static List<Cell> holdingBack(Cells cells, long name, int limit, long period, Context context) {
 		if (context.level() < FeatureLevel.RATE_CREDIT || limit < RateSlots.MIN_LIMIT_FOR_CREDIT) {
-			return 0;
+			return List.of();
 		}
-		return holders(cells).stream()
-			.filter((holder) -> holder.has(limit, period) && !holder.avoided().get(ReportCalls.bucket(name)))
-			.count();
+		return entries(cells).filter((cell) -> holder(cell) instanceof CreditHolder holder && holder.has(limit, period)
+				&& mayPass(holder, name))
+			.toList();
 	}
 
 	/**
@@ -111,15 +116,21 @@ final class RateCredits {
 			return false;
 		}
 		long name = RateWindows.name(update.key());
-		RateSlots slots = (name < 0) ? RateWindows.decode(update.value()) : null;
 		// The entry of a name lives a millisecond longer than its period.
 		long period = update.timeToLive() - 1;
-		return slots != null && !givesBack(slots, cells.map().get(new Bytes(update.key())))
-				&& holders(cells).stream()
-					.map(CreditHolder::limit)
-					.distinct()
-					.anyMatch((limit) -> slots.total() <= limit
-							&& slots.total() + heldBack(cells, name, limit, period, context) > limit);
+		Map<Integer, Long> heldBackByLimit = holders(cells).stream()
+			.filter((holder) -> holder.period() == period && mayPass(holder, name))
+			.collect(Collectors.groupingBy(CreditHolder::limit, TreeMap::new, Collectors.counting()));
+		RateSlots slots = (name < 0 && !heldBackByLimit.isEmpty()) ? RateWindows.decode(update.value()) : null;
+		return slots != null
+				&& heldBackByLimit.entrySet()
+					.stream()
+					.anyMatch((held) -> slots.total() <= held.getKey() && slots.total() + held.getValue() > held.getKey())
+				&& !givesBack(slots, cells.map().get(new Bytes(update.key())));
+	}
+
+	private static boolean mayPass(CreditHolder holder, long name) {
+		return !holder.avoided().get(ReportCalls.bucket(name));
 	}
 
 	// A permit that is taken can replace one that has expired, so the total proves
@@ -131,13 +142,11 @@ final class RateCredits {
 	}
 
 	private static List<CreditHolder> holders(Cells cells) {
-		return cells.map()
-			.subMap(Bytes.of(FIRST_KEY), true, Bytes.of(Long.MAX_VALUE), true)
-			.values()
-			.stream()
-			.map(RateCredits::holder)
-			.filter(Objects::nonNull)
-			.toList();
+		return entries(cells).map(RateCredits::holder).filter(Objects::nonNull).toList();
+	}
+
+	private static Stream<Cell> entries(Cells cells) {
+		return cells.map().subMap(Bytes.of(FIRST_KEY), true, Bytes.of(Long.MAX_VALUE), true).values().stream();
 	}
 
 	// The key of a timer may begin with the same byte, but it is shorter.

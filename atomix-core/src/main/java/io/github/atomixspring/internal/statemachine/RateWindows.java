@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.bridge.RateSlots;
@@ -54,17 +55,35 @@ final class RateWindows {
 		}
 		long room = take.limit() - slots.total();
 		if (room <= 0) {
-			int next = slots.minus(-room).list().getFirst().timer();
-			long left = Objects.requireNonNull(cells.map().get(timerKey(period, next))).deadline() - context.time();
-			return new Result.Number(-Math.max(1, Math.min(period, left)));
+			return refusal(take, untilNextPermit(cells, slots.minus(-room), period, context));
 		}
-		room -= RateCredits.heldBack(cells, take.key(), take.limit(), period, context);
-		if (room <= 0) {
-			return new Result.Number(-Math.min(period, ReportCalls.CREDIT_MILLIS / 2));
+		List<Cell> holders = RateCredits.holdingBack(cells, take.key(), take.limit(), period, context);
+		if (room <= holders.size()) {
+			// A holder that still reports gives its permit up soon. The entry of one that
+			// has fallen silent is in its last period.
+			long[] silent = holders.stream()
+				.mapToLong((holder) -> holder.deadline() - context.time())
+				.filter((left) -> left <= period)
+				.sorted()
+				.toArray();
+			return refusal(take, (silent.length < room) ? ReportCalls.CREDIT_MILLIS / 2
+					: Math.min(silent[0], untilNextPermit(cells, slots, period, context)));
 		}
-		int permits = (int) Math.min(take.wanted(), room);
+		int permits = (int) Math.min(take.wanted(), room - holders.size());
 		add(cells, take, slots, permits, context);
 		return new Result.Number(permits);
+	}
+
+	private static long untilNextPermit(Cells cells, RateSlots slots, long period, Context context) {
+		if (slots.total() == 0) {
+			return period;
+		}
+		Cell timer = cells.map().get(timerKey(period, slots.list().getFirst().timer()));
+		return Objects.requireNonNull(timer).deadline() - context.time();
+	}
+
+	private static Result refusal(TakePermits take, long millisToWait) {
+		return new Result.Number(-Math.clamp(millisToWait, 1, take.period()));
 	}
 
 	/**

@@ -39,6 +39,7 @@ import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 /**
  * Tests for {@link RateCredits} and {@link PermitCredit}.
@@ -118,6 +119,18 @@ class RateCreditsTests {
 		assertThat(take(NAME, LIMIT)).isEqualTo(LIMIT - 1);
 		this.log.tick(ReportCalls.CREDIT_MILLIS);
 		assertThat(take(NAME, LIMIT)).isOne();
+	}
+
+	@Test
+	void refusalSaysHowLongAPermitIsHeldBack() {
+		credit(this.process);
+		assertThat(take(NAME, LIMIT)).isEqualTo(LIMIT - 1);
+		assertThat(take(NAME, 1)).isEqualTo(-ReportCalls.CREDIT_MILLIS / 2);
+		this.log.tick(PERIOD / 2);
+		assertThat(-take(NAME, 1)).as("until the calls expire").isBetween(PERIOD / 2 - 10, PERIOD / 2 + 2000);
+		assertThat(take(NAME - 1, LIMIT)).isEqualTo(LIMIT - 1);
+		assertThat(-take(NAME - 1, 1)).as("until the holder expires")
+			.isCloseTo(PERIOD / 2 + 2 * ReportCalls.CREDIT_MILLIS, within(10L));
 	}
 
 	@Test
