@@ -38,12 +38,13 @@ public enum DriverProperty {
 	/** The session. */
 	H2_SESSION("org.h2.jdbc.JdbcConnection", "session");
 
-	private final String typeName;
+	private final @Nullable Class<?> type;
 
 	private final String property;
 
 	DriverProperty(String typeName, String property) {
-		this.typeName = typeName;
+		ClassLoader loader = DriverProperty.class.getClassLoader();
+		this.type = ClassUtils.isPresent(typeName, loader) ? ClassUtils.resolveClassName(typeName, loader) : null;
 		this.property = property;
 	}
 
@@ -51,11 +52,8 @@ public enum DriverProperty {
 	 * Returns the value, or null if the connection does not lead to this driver.
 	 */
 	public @Nullable Object of(Connection connection) throws SQLException {
-		ClassLoader loader = DriverProperty.class.getClassLoader();
-		Class<?> type = ClassUtils.isPresent(this.typeName, loader) ? ClassUtils.resolveClassName(this.typeName, loader)
-				: null;
-		return (type != null && connection.isWrapperFor(type))
-				? new BeanWrapperImpl(connection.unwrap(type)).getPropertyValue(this.property) : null;
+		return (this.type != null && connection.isWrapperFor(this.type))
+				? new BeanWrapperImpl(connection.unwrap(this.type)).getPropertyValue(this.property) : null;
 	}
 
 }
