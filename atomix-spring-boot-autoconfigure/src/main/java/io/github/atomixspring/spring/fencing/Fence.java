@@ -54,7 +54,8 @@ import org.springframework.util.Assert;
  * <li>Outside of transactions, a {@code JdbcTemplate}, {@code JdbcClient} or
  * {@code SimpleJdbcInsert} is fenced if it is a bean or in a field of a bean. Under a
  * lock, each statement or batch that changes rows gets a fenced transaction of its own.
- * Under other fences, on other databases, and before statements such as {@code CALL} or
+ * Those of several threads under one lock only run in parallel on PostgreSQL. Under other
+ * fences, on other databases, and before statements such as {@code CALL} or
  * {@code VACUUM}, only this instance's hold is checked. A {@code SELECT} counts as a
  * read, even if it calls a function that writes. A statement with options of its own, as
  * from {@code withQueryTimeout} of the {@code JdbcClient} bean, is not fenced.

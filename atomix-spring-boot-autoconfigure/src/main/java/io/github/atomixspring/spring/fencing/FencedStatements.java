@@ -124,8 +124,8 @@ final class FencedStatements extends DelegatingDataSource implements Infrastruct
 			this.begun |= kind == StatementKind.BEGIN;
 			List<Hold> current = (kind != StatementKind.READ) ? FencedStatements.this.fences.get() : List.of();
 			current.forEach(StaleTokenException::requireHeldForStatement);
-			boolean locked = current.stream().anyMatch((fence) -> fence.is(Hold.LOCK));
-			StatementTransactions own = (locked && kind == StatementKind.WRITE && !this.begun
+			List<Hold> locks = current.stream().filter((fence) -> fence.is(Hold.LOCK)).toList();
+			StatementTransactions own = (!locks.isEmpty() && kind == StatementKind.WRITE && !this.begun
 					&& this.connection.getAutoCommit())
 							? FencedStatements.this.transactions.apply(obtainTargetDataSource()) : null;
 			if (own == null) {
@@ -133,7 +133,7 @@ final class FencedStatements extends DelegatingDataSource implements Infrastruct
 			}
 			// PostgreSQL would return the rows through a cursor, which the commit closes.
 			statement.setFetchSize(0);
-			return own.run(this.connection, execution);
+			return own.run(this.connection, locks, execution);
 		}
 
 	}

@@ -40,8 +40,9 @@ public class StaleTokenException extends AtomixException {
 		}
 	}
 
+	// Work that is interrupted still has its grant, and may save its progress.
 	static void requireHeldForStatement(Hold fence) {
-		if (!fence.isHeld()) {
+		if (!fence.isHeld() && !fence.allowsWrites()) {
 			throw withAdvice(fence,
 					"The statement under the " + fence + " was not run: this instance no longer holds it");
 		}

@@ -18,11 +18,18 @@ package io.github.atomixspring.spring.fencing;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
@@ -50,6 +57,9 @@ final class StatementTransactions {
 	private static final TransactionDefinition OWN = new DefaultTransactionDefinition(
 			TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
+	/** Whether the token of a grant is committed, for those that threads share. */
+	private final Map<Object, AtomicBoolean> committed = Collections.synchronizedMap(new WeakHashMap<>());
+
 	private final DataSourceTransactionManager manager;
 
 	StatementTransactions(FenceTable table, ForeignTokens foreignTokens, Supplier<List<Hold>> manualLocks) {
@@ -61,11 +71,43 @@ final class StatementTransactions {
 	/**
 	 * Runs a statement of a connection that is in auto-commit mode.
 	 */
-	@Nullable Object run(Connection connection, Invoker statement) throws Throwable {
+	@Nullable Object run(Connection connection, List<Hold> locks, Invoker statement) throws Throwable {
+		Optional<FenceDialect> dialect = FenceDialect.find(connection.getMetaData().getDatabaseProductName());
 		// Any other database has no row to lock, and may have no transactions at all.
-		if (FenceDialect.find(connection.getMetaData().getDatabaseProductName()).isEmpty()) {
+		if (dialect.isEmpty()) {
 			return statement.invoke();
 		}
+		for (Hold lock : locks) {
+			if (dialect.get() == FenceDialect.POSTGRESQL && isHandedOn(lock)) {
+				commitToken(connection, lock);
+			}
+		}
+		return runInTransaction(connection, statement);
+	}
+
+	/**
+	 * Returns whether a lock is bound more often than its own method would bind it, as in
+	 * a parallel stream.
+	 */
+	private static boolean isHandedOn(Hold lock) {
+		return Collections.frequency(CallerHolds.bound(), lock) > Collections.frequency(CallerHolds.acquired(), lock);
+	}
+
+	/**
+	 * Commits a token by itself, once. The transaction that stores it keeps all others
+	 * from the row, whereas later ones share that, and so run in parallel.
+	 */
+	private void commitToken(Connection connection, Hold lock) throws Throwable {
+		AtomicBoolean done = this.committed.computeIfAbsent(Objects.requireNonNullElse(lock.origin(), lock),
+				(_) -> new AtomicBoolean());
+		synchronized (done) {
+			if (!done.getAndSet(true)) {
+				runInTransaction(connection, () -> null);
+			}
+		}
+	}
+
+	private @Nullable Object runInTransaction(Connection connection, Invoker statement) throws Throwable {
 		TransactionStatus status = ScopedValue.where(lent, connection).call(() -> this.manager.getTransaction(OWN));
 		Object result;
 		try {

@@ -34,6 +34,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.NodeAutoConfigurations;
@@ -83,7 +85,7 @@ class FencedStatementsTests {
 
 	private static final String INSERT = "INSERT INTO note (body) VALUES ('a')";
 
-	private final HikariDataSource pool = new HikariDataSource();
+	final HikariDataSource pool = new HikariDataSource();
 
 	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
@@ -176,6 +178,19 @@ class FencedStatementsTests {
 			assertThat(notes()).isOne();
 		});
 		assertThat(this.jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME LIKE ?", kind + ":%")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { Fence.TASK, "job" })
+	void interruptedWorkSavesItsProgressWhileItHasItsGrant(String kind) {
+		AtomicBoolean granted = new AtomicBoolean(true);
+		Hold run = Hold.on(Hold.on(null, Hold.LOCK, "grant", 1, granted::get), kind, "import", 1, () -> false);
+		try (Registration bound = CallerHolds.bind(List.of(run), null)) {
+			this.jdbc.update(INSERT);
+			granted.set(false);
+			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> this.jdbc.update(INSERT));
+		}
+		assertThat(notes()).isOne();
 	}
 
 	@Test

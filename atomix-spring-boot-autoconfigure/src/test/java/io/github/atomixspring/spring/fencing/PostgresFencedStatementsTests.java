@@ -18,7 +18,15 @@ package io.github.atomixspring.spring.fencing;
 
 import java.sql.PreparedStatement;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
+import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +58,38 @@ class PostgresFencedStatementsTests extends FencedStatementsTests {
 					"DO $$ BEGIN INSERT INTO note (body) VALUES ('a'); COMMIT; END $$")
 			.forEach(this.jdbc::execute));
 		assertThat(notes()).isOne();
+	}
+
+	@Test
+	void threadsThatShareALockWriteInParallel() {
+		this.jdbc.execute("""
+				CREATE SEQUENCE arrivals;
+				CREATE FUNCTION meet() RETURNS TEXT AS $$
+				BEGIN
+					PERFORM nextval('arrivals');
+					WHILE (SELECT last_value FROM arrivals) < 2 LOOP
+						ASSERT clock_timestamp() < statement_timestamp() + '20 s', 'The other one has not come';
+						PERFORM pg_sleep(0.01);
+					END LOOP;
+					RETURN 'met';
+				END $$ LANGUAGE plpgsql""");
+		this.pool.setMaximumPoolSize(2);
+		DistributedLock lock = SharedNode.atomix().lock("parallel");
+		lock.lock();
+		try (ExecutorService workers = Executors.newFixedThreadPool(2)) {
+			List<Hold> holds = List.of(Hold.of(lock));
+			Callable<Integer> write = () -> {
+				try (Registration bound = CallerHolds.bind(holds, null)) {
+					return this.jdbc.update("INSERT INTO note (body) SELECT meet()");
+				}
+			};
+			assertThat(List.of(workers.submit(write), workers.submit(write)))
+				.allSatisfy((rows) -> assertThat(rows.get()).isOne());
+		}
+		finally {
+			lock.unlock();
+			this.pool.setMaximumPoolSize(1);
+		}
 	}
 
 	@Test
