@@ -106,7 +106,7 @@ final class CacheLoads<K, E> {
 				return claim.store(entry);
 			}
 			if (entry != null) {
-				keeper.keep(this.store, keyInScope(key, reader), entry, claim);
+				keeper.keep(this.store, keyInScope(key, reader), entry, claim, this.scheduler.nanoTime());
 			}
 			return CompletableFuture.completedFuture(null);
 		};
@@ -122,9 +122,10 @@ final class CacheLoads<K, E> {
 			return null;
 		}
 		Object scoped = keyInScope(key, reader);
-		E entry = (reader.transaction() != null) ? reader.transaction().find(this.store, scoped, seen) : null;
+		long now = this.scheduler.nanoTime();
+		E entry = (reader.transaction() != null) ? reader.transaction().find(this.store, scoped, seen, now) : null;
 		return reader
-			.usable(this.store.decode((entry != null) ? entry : reader.scope().find(this.store, scoped, seen)));
+			.usable(this.store.decode((entry != null) ? entry : reader.scope().find(this.store, scoped, seen, now)));
 	}
 
 	// A lock refreshes the entities, so what was loaded before it must not be used under

@@ -566,6 +566,10 @@ final class CacheRules<K, E> {
 		}
 		else {
 			this.transactions.changed((key != null) ? List.of(key) : null);
+			// Spring evicts immediately for beforeInvocation.
+			if (immediately && this.transactions.scope() instanceof ReadScope scope) {
+				scope.evictedAhead(this.store, key);
+			}
 		}
 		// If a rollback keeps the next value, no instance may keep the old one.
 		return this.store.evict(key, immediately, caller.as(owner(caller)),

@@ -71,6 +71,12 @@ interface CacheStore<K, E> {
 	Limits<E> limits();
 
 	/**
+	 * Returns for how long after its load a value is certain not to have expired.
+	 * @return null if values do not expire
+	 */
+	@Nullable Duration lifetime();
+
+	/**
 	 * Returns whether the values cannot be loaded again.
 	 */
 	default boolean hasOnlyCopy() {

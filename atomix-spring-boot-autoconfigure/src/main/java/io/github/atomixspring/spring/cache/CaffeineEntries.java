@@ -16,10 +16,17 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.github.benmanes.caffeine.cache.Policy;
+import com.github.benmanes.caffeine.cache.Policy.FixedExpiration;
+import com.github.benmanes.caffeine.cache.Policy.FixedRefresh;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -64,6 +71,19 @@ class CaffeineEntries extends LocalEntries {
 	@Override
 	@Nullable ValueWrapper peek(Object key) {
 		return hasChangedKeys() ? null : wrap(this.caffeine.policy().getIfPresentQuietly(key));
+	}
+
+	@Override
+	@Nullable Duration lifetime() {
+		Policy<Object, Object> policy = this.caffeine.policy();
+		return Stream
+			.of(policy.expireAfterWrite().map(FixedExpiration::getExpiresAfter),
+					policy.expireAfterAccess().map(FixedExpiration::getExpiresAfter),
+					policy.refreshAfterWrite().map(FixedRefresh::getRefreshesAfter),
+					policy.expireVariably().map((_) -> UNKNOWN_LIFETIME))
+			.flatMap(Optional::stream)
+			.min(Comparator.naturalOrder())
+			.orElse(null);
 	}
 
 	@Override

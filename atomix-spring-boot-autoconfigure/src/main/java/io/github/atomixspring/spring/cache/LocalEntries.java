@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,12 +33,16 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
  * Reads and writes a cache of the application, and keeps out a value that was evicted
  * while it was loaded. Whoever loads takes a stamp first.
  */
 class LocalEntries {
+
+	/** The lifetime of values in a cache that does not tell when they expire. */
+	static final Duration UNKNOWN_LIFETIME = Duration.ofSeconds(1);
 
 	private static final int MAX_PENDING_VALUES = 10_000;
 
@@ -62,6 +67,13 @@ class LocalEntries {
 	LocalEntries(Cache target, KeyStamps stamps) {
 		this.target = target;
 		this.stamps = stamps;
+	}
+
+	/**
+	 * Returns how long a value is valid, or null if it does not expire.
+	 */
+	@Nullable Duration lifetime() {
+		return (this.target instanceof ConcurrentMapCache) ? null : UNKNOWN_LIFETIME;
 	}
 
 	/**

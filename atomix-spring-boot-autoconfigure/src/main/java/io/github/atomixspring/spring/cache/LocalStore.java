@@ -199,6 +199,11 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	@Override
+	public @Nullable Duration lifetime() {
+		return this.entries.lifetime();
+	}
+
+	@Override
 	public @Nullable ValueWrapper read(Object key) {
 		return this.evictions.isCurrent() ? this.entries.find(key) : null;
 	}

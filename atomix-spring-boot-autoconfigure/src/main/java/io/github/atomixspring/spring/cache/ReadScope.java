@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.cache;
 
 import java.io.Serializable;
 import java.lang.ref.SoftReference;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,9 @@ final class ReadScope implements Serializable {
 
 	/** The hash codes of the keys that it has changed while it had entities. */
 	private final transient Set<Integer> changed = new HashSet<>();
+
+	/** Those of the keys that it has evicted before it changed their source. */
+	private final transient Set<Integer> evictedAhead = new HashSet<>();
 
 	private transient long weight;
 
@@ -76,10 +81,11 @@ final class ReadScope implements Serializable {
 	}
 
 	/**
-	 * Keeps a value for as long as the claim of its load holds.
+	 * Keeps a value for as long as the claim of its load holds, and it would not have
+	 * expired in the cache.
 	 */
-	synchronized <E> void keep(CacheStore<?, E> cache, Object key, E entry, Claim<E> claim) {
-		Kept kept = new Kept(new SoftReference<>(entry), claim, cache.limits().weigher().applyAsInt(entry));
+	synchronized <E> void keep(CacheStore<?, E> cache, Object key, E entry, Claim<E> claim, long now) {
+		Kept kept = new Kept(new SoftReference<>(entry), claim, cache.limits().weigher().applyAsInt(entry), now);
 		Kept old = this.values.put(new Key(cache, key), kept);
 		this.weight += kept.weight() - ((old != null) ? old.weight() : 0);
 		while (this.values.size() > MAX_KEYS || this.weight > MAX_WEIGHT) {
@@ -92,9 +98,10 @@ final class ReadScope implements Serializable {
 	 * @param seen what the lookup has just found instead of a value
 	 */
 	@SuppressWarnings("unchecked")
-	synchronized <E> @Nullable E find(CacheStore<?, E> cache, Object key, @Nullable E seen) {
+	synchronized <E> @Nullable E find(CacheStore<?, E> cache, Object key, @Nullable E seen, long now) {
 		Kept kept = this.values.isEmpty() ? null : this.values.get(new Key(cache, key));
-		return (kept != null && ((Claim<E>) kept.claim()).holds(seen)) ? (E) kept.entry().get() : null;
+		return (kept != null && !kept.hasExpired(cache.lifetime(), now) && ((Claim<E>) kept.claim()).holds(seen))
+				? (E) kept.entry().get() : null;
 	}
 
 	void noteOwnChange() {
@@ -110,18 +117,45 @@ final class ReadScope implements Serializable {
 	 * @param key the key, or null for all
 	 */
 	synchronized void changed(CacheStore<?, ?> cache, @Nullable Object key) {
-		this.changed.add(new Key(cache, (this.changed.size() < MAX_KEYS) ? key : null).hashCode());
+		add(this.changed, cache, key);
 	}
 
+	/**
+	 * Notes an eviction whose change is still to come, so that even the entities that
+	 * this scope loads from now on may be older.
+	 * @param key the key, or null for all
+	 */
+	synchronized void evictedAhead(CacheStore<?, ?> cache, @Nullable Object key) {
+		add(this.evictedAhead, cache, key);
+	}
+
+	private static void add(Set<Integer> keys, CacheStore<?, ?> cache, @Nullable Object key) {
+		keys.add(new Key(cache, (keys.size() < MAX_KEYS) ? key : null).hashCode());
+	}
+
+	/**
+	 * Returns whether the calling thread's entities may be older than its own change of a
+	 * key.
+	 */
 	synchronized boolean hasChanged(CacheStore<?, ?> cache, Object key) {
-		return !this.changed.isEmpty() && (this.changed.contains(new Key(cache, key).hashCode())
-				|| this.changed.contains(new Key(cache, null).hashCode()));
+		return contains(this.changed, cache, key)
+				|| (contains(this.evictedAhead, cache, key) && EntityManagerUse.mayHaveEntities());
+	}
+
+	private static boolean contains(Set<Integer> keys, CacheStore<?, ?> cache, Object key) {
+		return !keys.isEmpty()
+				&& (keys.contains(new Key(cache, key).hashCode()) || keys.contains(new Key(cache, null).hashCode()));
 	}
 
 	private record Key(CacheStore<?, ?> cache, @Nullable Object key) {
 	}
 
-	private record Kept(SoftReference<?> entry, Claim<?> claim, int weight) {
+	private record Kept(SoftReference<?> entry, Claim<?> claim, int weight, long since) {
+
+		boolean hasExpired(@Nullable Duration lifetime, long now) {
+			return lifetime != null && Duration.ofNanos(now - this.since).compareTo(lifetime) >= 0;
+		}
+
 	}
 
 }

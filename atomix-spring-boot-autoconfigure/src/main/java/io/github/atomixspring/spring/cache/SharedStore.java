@@ -186,6 +186,11 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
+	public @Nullable Duration lifetime() {
+		return this.timeToLive;
+	}
+
+	@Override
 	public byte @Nullable [] read(Key key) {
 		if (key.isOversized()) {
 			return null;

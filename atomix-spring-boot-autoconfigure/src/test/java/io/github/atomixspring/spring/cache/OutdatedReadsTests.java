@@ -54,6 +54,7 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.Caching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -224,6 +225,21 @@ class OutdatedReadsTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void outdatedLoadIsNotKeptBeyondTheExpiryOfItsCache(Kind kind) {
+		Class<?>[] beans = (kind == Kind.LOCAL) ? new Class<?>[] { Transactions.class, Expiring.class }
+				: new Class<?>[] { Transactions.class };
+		List<String> settings = (kind == Kind.LOCAL) ? List.of() : List.of("atomix.cache.time-to-live=1s");
+		try (CachingInstance one = CachingInstance.start(cluster.node(), kind, this.group, settings, beans)) {
+			within(one, () -> {
+				CompletableFuture.runAsync(one.cache()::clear).join();
+				one.prices().get("tea", () -> OLD);
+				await().pollInSameThread().until(() -> one.prices().get("tea", () -> 200) == 200);
+			});
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void outdatedLoadIsNotUsedUnderALaterLock(Kind kind) {
 		try (CachingInstance one = start(cluster.node(), kind, Unit.class)) {
 			within(one, () -> {
@@ -272,6 +288,22 @@ class OutdatedReadsTests {
 				one.prices().put("put", () -> 1);
 			});
 			assertThat(Stream.of("loaded", "put").map(one::cached)).containsExactly(null, 1);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void evictionBeforeTheInvocationOutdatesEntitiesThatAreLoadedAfterIt(Kind kind) {
+		try (CachingInstance one = start(cluster.node(), kind, Unit.class, Reloads.class)) {
+			within(one, () -> {
+				one.context().getBean(Reloads.class).load("reloaded");
+				one.cache().evictIfPresent("stale");
+				EntityManagerFactoryUtils
+					.getTransactionalEntityManager(one.context().getBean(EntityManagerFactory.class))
+					.persist(new Price());
+				List.of("stale", "other").forEach((key) -> one.prices().get(key, () -> OLD));
+			});
+			assertThat(Stream.of("reloaded", "stale", "other").map(one::cached)).containsExactly(1, null, OLD);
 		}
 	}
 
@@ -496,6 +528,14 @@ class OutdatedReadsTests {
 		@Bean
 		JpaTransactionManager transactionManager(EntityManagerFactory factory) {
 			return new JpaTransactionManager(factory);
+		}
+
+	}
+
+	static class Expiring extends CaffeineCacheManager {
+
+		Expiring() {
+			setCacheSpecification("expireAfterWrite=1s");
 		}
 
 	}
