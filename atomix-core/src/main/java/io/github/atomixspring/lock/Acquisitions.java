@@ -306,9 +306,8 @@ final class Acquisitions implements WaitList.Protocol<LockGrant> {
 	}
 
 	private CompletableFuture<Result> giveBack(LockGrant grant) {
-		boolean lost = grant.state() == LockGrant.State.LOST || grant.granted().isAbandoned();
 		return this.mailbox.submitUntilSent(new LockMessages.Release(grant.lock(), grant.number(),
-				(lost) ? new LockMessages.Loss(grant.token()) : null));
+				(grant.mayStillCommit()) ? new LockMessages.Loss(grant.token()) : null));
 	}
 
 	/**

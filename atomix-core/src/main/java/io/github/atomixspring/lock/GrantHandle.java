@@ -37,11 +37,12 @@ final class GrantHandle implements LockHandle, Hold.Source {
 	GrantHandle(PrimitiveSession session, LockGrant grant) {
 		this.session = session;
 		this.grant = grant;
+		grant.setUnused(true);
 	}
 
 	@Override
 	public long fencingToken() {
-		return this.grant.token();
+		return hold().token();
 	}
 
 	@Override
@@ -51,6 +52,7 @@ final class GrantHandle implements LockHandle, Hold.Source {
 
 	@Override
 	public Hold hold() {
+		this.grant.setUnused(false);
 		return this.grant;
 	}
 

@@ -49,6 +49,9 @@ final class LockGrant extends Hold {
 
 	private volatile String reason = "";
 
+	/** Whether this belongs to a handle that has not shown its token to anybody. */
+	private volatile boolean unused;
+
 	private @Nullable Registration timer;
 
 	/**
@@ -79,6 +82,18 @@ final class LockGrant extends Hold {
 	void limit(long end, Registration newTimer) {
 		this.leaseEnd = end;
 		this.timer = newTimer;
+	}
+
+	void setUnused(boolean unused) {
+		this.unused = unused;
+	}
+
+	/**
+	 * Returns whether the next holder has to wait for a commit under this grant. A lease
+	 * that is only meant to run out has none.
+	 */
+	boolean mayStillCommit() {
+		return (this.state == State.LOST && !this.unused) || granted().isAbandoned();
 	}
 
 	PrimitiveId lock() {

@@ -41,6 +41,7 @@ import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -263,6 +264,18 @@ class AcquisitionsTests {
 		assertThat(failureOf(wait.outcome())).isInstanceOf(PrimitiveClosedException.class);
 		assertThat(state().held()).isFalse();
 		assertThat(this.other.lock(0).origin().lostToken()).isPositive();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void leaseOfAHandleIsOnlyALossIfItsTokenWasUsed(boolean used) {
+		LockHandle handle = new GrantHandle(this.node.acquisitions.session(), this.node.lock(LEASE));
+		if (used) {
+			assertThat(handle.fencingToken()).isPositive();
+		}
+		advance(LEASE - 1);
+		assertThat(state().held()).isFalse();
+		assertThat(this.other.lock(0).origin().lostToken() > 0).isEqualTo(used);
 	}
 
 	// The question of the waiter leaves once the test restores its link.
