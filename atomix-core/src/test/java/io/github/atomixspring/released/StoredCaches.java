@@ -45,7 +45,7 @@ final class StoredCaches implements Stored {
 		}
 		assertThat(evicted).isPositive();
 		cache.write(CacheMap.Write.of(new byte[] { 7 }, null, null).asChangeOf(1), BUDGET);
-		assertThat(((Testator<String>) other.topic("evictions", String.class)).leaveWill("all").join()).isTrue();
+		((Testator<String>) other.topic("evictions", String.class)).leaveWill("all").join();
 	}
 
 	@Override

@@ -31,8 +31,7 @@ public interface Testator<T> {
 	 * Leaves a message that the cluster publishes if the present session of this node
 	 * ends, and repeats at growing intervals for about ten minutes.
 	 * @param message the message, or null to withdraw it
-	 * @return false if the feature level of the cluster is too low
 	 */
-	CompletableFuture<Boolean> leaveWill(@Nullable T message);
+	CompletableFuture<?> leaveWill(@Nullable T message);
 
 }

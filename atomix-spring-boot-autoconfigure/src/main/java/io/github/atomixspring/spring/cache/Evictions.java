@@ -226,7 +226,8 @@ final class Evictions {
 		if (!(this.topic instanceof Testator)) {
 			return CompletableFuture.completedFuture(true);
 		}
-		return CacheFutures.attempt(() -> ((Testator<Eviction>) this.topic).leaveWill(will)).exceptionally((ex) -> {
+		Testator<Eviction> testator = (Testator<Eviction>) this.topic;
+		return CacheFutures.attempt(() -> testator.leaveWill(will).thenApply((_) -> true)).exceptionally((ex) -> {
 			logger.debug("The cluster has not learned whether the end of this instance clears the local caches", ex);
 			return false;
 		});
