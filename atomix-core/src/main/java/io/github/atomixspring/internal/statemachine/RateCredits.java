@@ -102,8 +102,9 @@ final class RateCredits {
 		if (context.level() < FeatureLevel.RATE_CREDIT || limit < RateSlots.MIN_LIMIT_FOR_CREDIT) {
 			return List.of();
 		}
-		return entries(cells).filter((cell) -> holder(cell) instanceof CreditHolder holder && holder.has(limit, period)
-				&& mayPass(holder, name))
+		return entries(cells)
+			.filter((cell) -> holder(cell) instanceof CreditHolder holder && holder.has(limit, period)
+					&& mayPass(holder, name))
 			.toList();
 	}
 
@@ -122,10 +123,9 @@ final class RateCredits {
 			.filter((holder) -> holder.period() == period && mayPass(holder, name))
 			.collect(Collectors.groupingBy(CreditHolder::limit, TreeMap::new, Collectors.counting()));
 		RateSlots slots = (name < 0 && !heldBackByLimit.isEmpty()) ? RateWindows.decode(update.value()) : null;
-		return slots != null
-				&& heldBackByLimit.entrySet()
-					.stream()
-					.anyMatch((held) -> slots.total() <= held.getKey() && slots.total() + held.getValue() > held.getKey())
+		return slots != null && heldBackByLimit.entrySet()
+			.stream()
+			.anyMatch((held) -> slots.total() <= held.getKey() && slots.total() + held.getValue() > held.getKey())
 				&& !givesBack(slots, cells.map().get(new Bytes(update.key())));
 	}
 
