@@ -25,20 +25,48 @@ import org.jspecify.annotations.Nullable;
  * The rows of entities as one thread has last read or written them, during the call of an
  * outermost locked method. It keeps no entity alive, and tells them apart by identity.
  * The row of a collection consists of its elements.
+ * <p>
+ * The note of an entity can outlast that by many garbage collections, so a method that
+ * streams a table would fill the heap. Notes therefore come in generations of a limited
+ * size, of which the first and the last two are kept.
  */
 final class KnownRows {
 
-	private final WeakNotes<Row> rows = new WeakNotes<>(Integer.MAX_VALUE);
+	private static final long GENERATION_BYTES = Runtime.getRuntime().maxMemory() / 50;
+
+	private static final int NOTE_BYTES = 100;
+
+	private static final int VALUE_BYTES = 32;
+
+	private final WeakNotes<Row> first = newGeneration();
+
+	private final long generationBytes;
 
 	/** After a rollback, the application may save the same entity again. */
 	private final Supplier<@Nullable BooleanSupplier> transaction;
 
+	private WeakNotes<Row> previous = this.first;
+
+	private WeakNotes<Row> latest = this.first;
+
+	private long bytes;
+
 	KnownRows(Supplier<@Nullable BooleanSupplier> transaction) {
+		this(transaction, GENERATION_BYTES);
+	}
+
+	KnownRows(Supplier<@Nullable BooleanSupplier> transaction, long generationBytes) {
 		this.transaction = transaction;
+		this.generationBytes = generationBytes;
+	}
+
+	private static WeakNotes<Row> newGeneration() {
+		return new WeakNotes<>(Integer.MAX_VALUE);
 	}
 
 	void read(Object entity, @Nullable Object[] state) {
 		add(entity, new Row(state));
+		this.bytes += weigh(state);
 	}
 
 	void written(Object entity, @Nullable Object[] state) {
@@ -49,13 +77,28 @@ final class KnownRows {
 			row.writer = writer;
 		}
 		row.latest = state;
+		this.bytes += weigh(state);
+	}
+
+	private static long weigh(@Nullable Object value) {
+		long content = 0;
+		if (value instanceof Object[] parts) {
+			for (Object part : parts) {
+				content += weigh(part);
+			}
+		}
+		return VALUE_BYTES + switch (value) {
+			case CharSequence text -> text.length();
+			case byte[] data -> data.length;
+			case null, default -> content;
+		};
 	}
 
 	/**
 	 * Lets what is written for the result of a merge also count for the original.
 	 */
 	void merged(Object original, Object result) {
-		Row row = this.rows.get(result);
+		Row row = find(result);
 		if (row != null) {
 			add(original, row);
 		}
@@ -65,17 +108,33 @@ final class KnownRows {
 	}
 
 	@Nullable Object @Nullable [] stateOf(Object entity) {
-		Row row = this.rows.get(entity);
+		Row row = find(entity);
 		return (row != null) ? row.state() : null;
 	}
 
 	private Row rowOf(Object entity) {
-		Row row = this.rows.get(entity);
+		Row row = find(entity);
 		return (row != null) ? row : add(entity, new Row(null));
 	}
 
+	private @Nullable Row find(Object entity) {
+		Row row = this.latest.get(entity);
+		row = (row != null) ? row : this.previous.get(entity);
+		return (row != null) ? row : this.first.get(entity);
+	}
+
 	private Row add(Object entity, Row row) {
-		this.rows.put(entity, row);
+		if (this.bytes > this.generationBytes) {
+			this.previous = this.latest;
+			this.latest = newGeneration();
+			this.bytes = 0;
+		}
+		// An earlier note must not come back when this one is dropped.
+		if (this.latest != this.first) {
+			this.first.remove(entity);
+		}
+		this.latest.put(entity, row);
+		this.bytes += NOTE_BYTES;
 		return row;
 	}
 
