@@ -47,8 +47,7 @@ abstract class Shop {
 	static final int ACCOUNTS = 10_000;
 
 	/**
-	 * A shop runs for at most half of a minute. Even at 100,000 calls a second, a user
-	 * then makes only a quarter of the permitted calls.
+	 * Up to 100,000 calls a second, a user makes at most half of the permitted calls.
 	 */
 	static final int USERS = 20_000;
 

@@ -45,7 +45,7 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			  --uses=A,B,...         some of: %s
 			  --rounds=N             the rounds of each condition (default 3)
 			  --turn-millis=N        the length of a turn (default 600)
-			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 15)
+			  --warm-up-seconds=N    the longest warm-up of each use in each shop (default 90)
 			  --round-trip-micros=N  that of the last two conditions (default 1000); needs root unless 0
 			  --commit-micros=N      the delay of a commit in the last condition (default 2000), or 0
 			  --jpa                  update entities, instead of rows by JDBC
@@ -66,7 +66,7 @@ record ShopOptions(List<Use> uses, int rounds, Duration turn, Duration warmUp, D
 			.toList();
 		return new ShopOptions((uses.isEmpty()) ? List.of(Use.values()) : uses, number(line, "rounds", 3),
 				Duration.ofMillis(number(line, "turn-millis", 600)),
-				Duration.ofSeconds(number(line, "warm-up-seconds", 15)),
+				Duration.ofSeconds(number(line, "warm-up-seconds", 90)),
 				Duration.of(number(line, "round-trip-micros", 1000), ChronoUnit.MICROS),
 				Duration.of(number(line, "commit-micros", 2000), ChronoUnit.MICROS), line.containsOption("jpa"),
 				values(line, "release").stream().map(Path::of).map(SystemSpec::requireCore).findFirst().orElse(null),
