@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.messaging;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -146,8 +145,6 @@ class MessagingRaceTests {
 
 	@Test
 	void waitsForRepliesThatEndEarlyLeaveNothing() throws Exception {
-		// One message is handled at a time: more of them would only wait for their turn.
-		this.races.setLongest(Duration.ofMillis(8));
 		DistributedMessageBus bus = Messaging.createMessageBus(this.sender, "b", () -> {
 		});
 		Registration registration = Messaging.createMessageBus(this.receiver, "b", () -> {
@@ -190,6 +187,7 @@ class MessagingRaceTests {
 
 	private void count(boolean done) {
 		(done ? this.ended : this.early).incrementAndGet();
+		this.races.adapt(done);
 	}
 
 	private void interrupted(Random random, Races.Waiting waiting) throws Exception {

@@ -36,6 +36,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Races implements AutoCloseable {
 
+	private static final int MILLISECOND = 1_000_000;
+
 	private final FakeCluster cluster = new FakeCluster();
 
 	private final ExecutorService callbacks = Executors.newCachedThreadPool();
@@ -44,7 +46,7 @@ public final class Races implements AutoCloseable {
 
 	private final List<ExecutorService> executors = new ArrayList<>(List.of(this.callbacks, this.timers));
 
-	private int longest = 1_000_000;
+	private volatile int longest = MILLISECOND;
 
 	/**
 	 * Connects a node.
@@ -63,11 +65,13 @@ public final class Races implements AutoCloseable {
 	}
 
 	/**
-	 * Sets how long a wait may take at most until it is ended.
-	 * @param newLongest the time, which was a millisecond
+	 * Lengthens the waits until about a fifth of them end by themselves. On a slow
+	 * machine, the requests of abandoned waits would otherwise delay all later ones.
+	 * @param ended whether the last wait has ended by itself
 	 */
-	public void setLongest(Duration newLongest) {
-		this.longest = (int) newLongest.toNanos();
+	public synchronized void adapt(boolean ended) {
+		this.longest = Math.clamp(this.longest + ((ended) ? -this.longest / 25 : this.longest / 100), MILLISECOND,
+				1000 * MILLISECOND);
 	}
 
 	/**
