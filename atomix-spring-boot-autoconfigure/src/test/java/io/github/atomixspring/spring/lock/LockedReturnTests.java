@@ -16,11 +16,15 @@
 
 package io.github.atomixspring.spring.lock;
 
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.lock.DistributedLock;
@@ -97,14 +101,14 @@ class LockedReturnTests {
 		this.cable.delayRequests(this.mended::join);
 	}
 
-	private boolean isHeldInTheCluster() {
-		return this.cluster.node().primitives().stream().anyMatch((primitive) -> primitive.name().equals("stock"));
+	private boolean isHeldInTheCluster(String name) {
+		return this.cluster.node().primitives().stream().anyMatch((primitive) -> primitive.name().equals(name));
 	}
 
 	@Test
 	void committedCallReturnsWhileItsReleaseIsOnItsWay() {
 		this.stock.commit(this::holdUpRequests);
-		assertThat(isHeldInTheCluster()).isTrue();
+		assertThat(isHeldInTheCluster("stock")).isTrue();
 		this.mended.complete(null);
 		assertThat(this.other.isLocked()).isFalse();
 	}
@@ -119,37 +123,48 @@ class LockedReturnTests {
 			case "read-only" -> this.stock.read();
 			default -> this.stock.plain();
 		}
-		assertThat(isHeldInTheCluster()).isFalse();
+		assertThat(isHeldInTheCluster("stock")).isFalse();
 	}
 
 	@Test
 	void immediateTriesOfAnotherInstanceAreNeverRefused() {
-		tryAfterEachCall(500);
+		tryAfterEachCall(1, 500);
 	}
 
 	@Test
 	@Tag("long")
 	@Timeout(value = 20, unit = TimeUnit.MINUTES)
 	void hundredThousandImmediateTriesAreNeverRefused() {
-		tryAfterEachCall(100_000);
+		tryAfterEachCall(10, 10_000);
 	}
 
-	private void tryAfterEachCall(int pairs) {
+	private void tryAfterEachCall(int locks, int pairs) {
 		Random random = new Random(1);
 		this.cable.delayRequests(() -> LockSupport.parkNanos(random.nextInt(1_000_000)));
+		try (ExecutorService threads = Executors.newFixedThreadPool(locks)) {
+			List<CompletableFuture<Integer>> stillHeld = IntStream.range(0, locks)
+				.mapToObj((lock) -> CompletableFuture.supplyAsync(() -> tryAfterEachCall("shelf-" + lock, pairs),
+						threads))
+				.toList();
+			assertThat(stillHeld.stream().mapToInt(CompletableFuture::join).sum())
+				.as("the tries that would be refused without the confirmation")
+				.isPositive();
+		}
+	}
+
+	private int tryAfterEachCall(String name, int pairs) {
+		DistributedLock lock = this.cluster.node().lock(name);
 		int stillHeld = 0;
 		for (int i = 0; i < pairs; i++) {
-			this.stock.commit(() -> {
-			});
-			assertThat(this.other.tryLock()).as("try %d", i).isTrue();
-			this.other.unlock();
+			this.stock.commitUnder(name);
+			assertThat(lock.tryLock()).as("try %d of %s", i, name).isTrue();
+			lock.unlock();
 			if (i < 500) {
-				this.stock.commit(() -> {
-				});
-				stillHeld += (isHeldInTheCluster()) ? 1 : 0;
+				this.stock.commitUnder(name);
+				stillHeld += (isHeldInTheCluster(name)) ? 1 : 0;
 			}
 		}
-		assertThat(stillHeld).as("the tries that would be refused without the confirmation").isPositive();
+		return stillHeld;
 	}
 
 	@WithNode
@@ -165,6 +180,11 @@ class LockedReturnTests {
 		@Transactional
 		void commit(Runnable work) {
 			work.run();
+		}
+
+		@Locked("#{#name}")
+		@Transactional
+		void commitUnder(String name) {
 		}
 
 		@Locked("stock")
