@@ -25,8 +25,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.internal.spring.jpa.EntityManagerUse;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
 /**
