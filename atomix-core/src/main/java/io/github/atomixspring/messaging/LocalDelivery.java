@@ -170,6 +170,10 @@ final class LocalDelivery {
 		return this.prefetched;
 	}
 
+	boolean isNoneWithdrawn() {
+		return this.localConsumer.withdrawals().isNoneWithdrawn();
+	}
+
 	boolean isSettling() {
 		return this.settling.get();
 	}

@@ -24,7 +24,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskAheadMessages;
 import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.primitive.Registration;
 
 /**
  * Lets a pause or a cancellation wait until the consumers of a queue have given back the
@@ -45,10 +44,10 @@ record Recalls(PrimitiveSession session, PrimitiveId queue) {
 	 */
 	CompletableFuture<Result> after(CompletableFuture<Result> command) {
 		return command.thenCompose((answer) -> {
-			CompletableFuture<Void> over = new CompletableFuture<>();
-			Registration timer = this.session.schedule(TIMEOUT, () -> over.complete(null));
+			// Unlike a timer of the session, this one outlasts its stop.
+			CompletableFuture<Void> over = this.session.scheduler().delay(TIMEOUT.toNanos());
 			poll(over, FIRST_PAUSE);
-			return over.thenRun(timer::close).thenApply((_) -> answer);
+			return over.thenApply((_) -> answer);
 		});
 	}
 

@@ -69,7 +69,8 @@ public interface TaskSubmitter<T> {
 	 * Between the commit and the forwarding of its row, a {@code @TaskListener} begins no
 	 * canceled task that has a group or a key. Tasks that only have an ordering key can
 	 * still begin on other instances during that time, which is some milliseconds unless
-	 * the instance that has committed dies.
+	 * the instance that has committed dies. Those that a listener has prefetched can
+	 * begin for another 20 ms, on any instance.
 	 * @throws IllegalStateException during an upgrade from a release without groups
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
 	 * was lost: the tasks may have been canceled

@@ -24,6 +24,8 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.TaskDelivery;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.Registration;
@@ -94,6 +96,28 @@ class PrefetchBufferTests {
 		willReturn(Duration.ofSeconds(2).toNanos()).given(this.clock).nanoTime();
 		this.begun.get(0).complete();
 		assertThat(this.elsewhere).first().returns("b", Task::value).returns(1, Task::deliveryCount);
+	}
+
+	@Test
+	void taskOfACanceledOrderingKeyDoesNotBegin() {
+		List.of("a", "b", "c").forEach((key) -> this.other.inOrder(key).submit(key));
+		this.other.inOrder("b").cancelAll();
+		this.begun.getFirst().complete();
+		assertThat(this.begun).extracting(Task::value).containsExactly("a", "c");
+	}
+
+	@Test
+	void tasksWithOrderingKeysShareOneQuestionUntilACancellationCouldHaveReturned() {
+		List.of("a", "b", "c", "d").forEach((key) -> this.other.inOrder(key).submit(key));
+		this.begun.get(0).complete();
+		this.begun.get(1).complete();
+		assertThat(this.session.queried()).filteredOn(TaskGroupMessages.AnyWithdrawn.class::isInstance).hasSize(1);
+		assertThat(this.session.submitted()).noneMatch(TaskMessages.Begin.class::isInstance);
+		long start = System.nanoTime();
+		this.other.inOrder("d").cancelAll();
+		willReturn(System.nanoTime() - start).given(this.clock).nanoTime();
+		this.begun.get(2).complete();
+		assertThat(this.begun).extracting(Task::value).containsExactly("a", "b", "c");
 	}
 
 	@Test

@@ -147,7 +147,7 @@ public final class DeliveryMessages {
 	 * be on the way
 	 * @param dueAt when this attempt was due by the wall clock, or zero
 	 * @param excused its earlier deliveries that were no attempts, or null for none
-	 * @param belonging null if the task has no group, and cannot be canceled with others
+	 * @param belonging null if the task has neither a group nor an ordering key
 	 */
 	public record Attributes(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
 			@Nullable String orderingKey, @Nullable String headers, @OmitIfNull @Nullable Excused excused,

@@ -23,22 +23,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query. Its answer is a {@link Result}.
  */
-public sealed interface Query extends Operation
-		permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room, KeyTypeMessages.Get,
-		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
-		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
-		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,
-		SetMessages.Contains, SetMessages.Size, SetMessages.Page, QueueMessages.Size, QueueMessages.Contains,
-		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
-		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
-		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page, TaskControlMessages.Find,
-		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find, TaskSurveyMessages.Take,
-		TaskGroupMessages.Size, TaskGroupMessages.Largest, TaskAheadMessages.OpenRecalls {
+public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
+		Query.Room, KeyTypeMessages.Get, LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size,
+		MapMessages.ContainsValue, MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info,
+		LongMessages.GetVersioned, DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get,
+		BarrierMessages.Info, SetMessages.Get, SetMessages.Contains, SetMessages.Size, SetMessages.Page,
+		QueueMessages.Size, QueueMessages.Contains, QueueMessages.Page, NavigableMapMessages.RangePage,
+		NavigableMapMessages.RangeSize, TreeMessages.Get, TreeMessages.Children, GroupMessages.Info,
+		MultimapMessages.Size, MultimapMessages.Contains, MultimapMessages.Page, MultimapMessages.Keys,
+		TaskMessages.Page, TaskControlMessages.Find, TaskControlMessages.Export, TaskControlMessages.Oldest,
+		TaskRecordMessages.Find, TaskSurveyMessages.Take, TaskGroupMessages.Size, TaskGroupMessages.Largest,
+		TaskGroupMessages.AnyWithdrawn, TaskAheadMessages.OpenRecalls {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.
 	 */
 	@Nullable PrimitiveId target();
+
+	/**
+	 * Returns whether a linearizable answer must also show the writes that its session
+	 * has begun without waiting for them.
+	 */
+	default boolean followsOwnWrites() {
+		return true;
+	}
 
 	/**
 	 * Returns whether this is a query of monitoring. Those never wait for the archive,

@@ -293,6 +293,30 @@ public final class TaskGroupMessages {
 	}
 
 	/**
+	 * Asks whether any assigned task is withdrawn. Answers {@link Result.Flag}.
+	 */
+	@Kind(391)
+	public record AnyWithdrawn(PrimitiveId target) implements Query {
+
+		public AnyWithdrawn {
+			RequiredFields.check(target);
+		}
+
+		// A busy consumer always has an acknowledgment on its way to the log and the
+		// archive. Waiting for that would undo the gain of a prefetch.
+		@Override
+		public boolean followsOwnWrites() {
+			return false;
+		}
+
+		@Override
+		public boolean isMonitoring() {
+			return true;
+		}
+
+	}
+
+	/**
 	 * Describes the largest groups of a queue, and as many of its other paused ones,
 	 * which may be empty. It passes over all tasks. Answers {@link Groups}.
 	 *

@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of one group in a queue. Only {@link TaskGroups} changes which tasks it has.
+ * <p>
+ * The {@linkplain QueuedTask#successor() successors} of ordering keys and the other
+ * pending tasks alternate. In one row, either a long line would hold up all later tasks,
+ * or each task of a line would wait for the whole backlog again.
  */
 final class QueuedGroup {
 
@@ -44,9 +50,14 @@ final class QueuedGroup {
 	private final TreeSet<QueuedTask> members = new TreeSet<>(BY_ID);
 
 	/**
-	 * The pending tasks that are neither set aside nor in line, by their positions.
+	 * The pending tasks that are not set aside, in line or successors, by their
+	 * positions.
 	 */
-	private final TreeMap<Long, QueuedTask> pending = new TreeMap<>();
+	private final TreeMap<Long, QueuedTask> others = new TreeMap<>();
+
+	private final TreeMap<Long, QueuedTask> successors = new TreeMap<>();
+
+	private boolean successorIsNext;
 
 	private final TreeSet<QueuedTask> setAside = new TreeSet<>(BY_BLOCKER);
 
@@ -88,8 +99,38 @@ final class QueuedGroup {
 		return this.members;
 	}
 
-	TreeMap<Long, QueuedTask> pending() {
-		return this.pending;
+	/**
+	 * Returns the pending tasks among which a task belongs, by their positions.
+	 */
+	Map<Long, QueuedTask> rowOf(QueuedTask task) {
+		return task.successor() ? this.successors : this.others;
+	}
+
+	boolean hasPending() {
+		return !this.others.isEmpty() || !this.successors.isEmpty();
+	}
+
+	/**
+	 * Returns the two rows of pending tasks, first the one that is next.
+	 */
+	List<Collection<QueuedTask>> rows() {
+		return this.successorIsNext ? List.of(this.successors.values(), this.others.values())
+				: List.of(this.others.values(), this.successors.values());
+	}
+
+	/**
+	 * Ends the turn of the row of a pending task.
+	 */
+	void chosen(QueuedTask task) {
+		this.successorIsNext = !task.successor() && !this.successors.isEmpty();
+	}
+
+	boolean successorIsNext() {
+		return this.successorIsNext;
+	}
+
+	void successorIsNext(boolean next) {
+		this.successorIsNext = next;
 	}
 
 	Collection<QueuedTask> setAside() {

@@ -47,11 +47,12 @@ import org.jspecify.annotations.Nullable;
  * @param blocker what it was {@linkplain SetAsideTasks set aside} for, or zero. An int
  * would make every task larger
  * @param submittedAt when it was created by the leader's wall clock, or zero
+ * @param successor whether it got its position when it took over its ordering key
  */
 record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Extras extras, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
 		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short blocker,
-		long submittedAt) {
+		long submittedAt, boolean successor) {
 
 	@Nullable Request request() {
 		return (this.extras != null) ? this.extras.request() : null;
@@ -86,7 +87,7 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 		Retries retries = new Retries((before != null) ? sum(before.count(), 1) : 1, allDeliveries());
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused,
 				Extras.of(request(), group(), retries), this.content, this.key, this.delay, this.failure, this.dead,
-				this.suspicion, this.dueAt, this.headers, this.place, this.blocker, this.submittedAt);
+				this.suspicion, this.dueAt, this.headers, this.place, this.blocker, this.submittedAt, this.successor);
 	}
 
 	@Nullable String orderingKey() {
@@ -110,7 +111,7 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 		if (level < FeatureLevel.TASK_CONTROL) {
 			return new Assignment(token, this.id, this.deliveries);
 		}
-		boolean belongs = level >= FeatureLevel.TASK_GROUPS && (group() != null || (this.place != null && waited));
+		boolean belongs = level >= FeatureLevel.TASK_GROUPS && (group() != null || this.place != null);
 		return new Assignment(token, this.id, this.deliveries,
 				new Attributes(this.suspicion, this.key != null && waited, this.dueAt, this.key, orderingKey(),
 						this.headers, Excused.of(this.excused), belongs ? new Belonging(group(), waited) : null));
@@ -142,7 +143,7 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	private QueuedTask withCounts(int newDeliveries, int newExcused) {
 		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.extras, this.content, this.key,
 				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
-				this.submittedAt);
+				this.submittedAt, this.successor);
 	}
 
 	QueuedTask undelivered() {
@@ -152,13 +153,13 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, this.delay, this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place,
-				this.blocker, this.submittedAt);
+				this.blocker, this.submittedAt, this.successor);
 	}
 
 	QueuedTask withBlocker(int newBlocker) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
-				(short) newBlocker, this.submittedAt);
+				(short) newBlocker, this.submittedAt, this.successor);
 	}
 
 	// Only the ordinary line hands out suspects one at a time.
@@ -170,25 +171,25 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.extras, this.content, this.key,
 				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
 				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker,
-				this.submittedAt);
+				this.submittedAt, this.successor && newPosition == this.position);
 	}
 
-	QueuedTask at(long newPosition) {
+	QueuedTask at(long newPosition, boolean asSuccessor) {
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.extras, this.content, this.key,
 				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
-				this.submittedAt);
+				this.submittedAt, asSuccessor);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, newDelay, this.failure, false, this.suspicion, this.dueAt, this.headers, this.place,
-				this.blocker, this.submittedAt);
+				this.blocker, this.submittedAt, this.successor);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.extras, this.content,
 				this.key, null, newFailure, nowDead, null, this.dueAt, this.headers, this.place, (short) 0,
-				this.submittedAt);
+				this.submittedAt, this.successor);
 	}
 
 	/**

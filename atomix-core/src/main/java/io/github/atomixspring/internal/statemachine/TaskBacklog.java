@@ -147,12 +147,12 @@ final class TaskBacklog {
 
 	/**
 	 * Passes on the ordering key of a task that will not come back. The next task joins
-	 * the end of the pending ones, so that keys take turns.
+	 * the end of its group's successors, so that keys take turns.
 	 */
 	void releaseKey(QueuedTask task, Context context) {
 		this.exports.remove(task);
 		QueuedTask next = this.lines.release(task, (waiting) -> (context.level() >= FeatureLevel.TASK_GROUPS)
-				? waiting.at(context.nextNumber()) : waiting);
+				? waiting.at(context.nextNumber(), true) : waiting);
 		if (next != null) {
 			this.groups.promote(next);
 			index(next);

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -109,7 +110,7 @@ final class TaskGroups {
 			this.setAsideCount++;
 		}
 		else if (assignable) {
-			group.pending().put(task.position(), task);
+			group.rowOf(task).put(task.position(), task);
 			this.pendingCount++;
 		}
 		resized(group);
@@ -121,7 +122,7 @@ final class TaskGroups {
 		if (task.isSetAside() && group.setAside().remove(task)) {
 			this.setAsideCount--;
 		}
-		else if (group.pending().remove(task.position()) != null) {
+		else if (group.rowOf(task).remove(task.position()) != null) {
 			this.pendingCount--;
 		}
 		resized(group);
@@ -167,7 +168,7 @@ final class TaskGroups {
 
 	private void update(QueuedGroup group) {
 		boolean open = !group.isPaused() && (this.concurrency == 0 || group.running() < this.concurrency);
-		place(this.turns, group, open && !group.pending().isEmpty());
+		place(this.turns, group, open && group.hasPending());
 		place(this.setAsideTurns, group, open && !group.setAside().isEmpty());
 		if (group.isEmpty() && group.isNamed()) {
 			this.named.remove(group.name());
@@ -210,13 +211,24 @@ final class TaskGroups {
 	 */
 	@Nullable QueuedTask firstPending(boolean skipSuspects) {
 		for (QueuedGroup group : this.turns) {
-			for (QueuedTask task : group.pending().values()) {
-				if (!skipSuspects || task.suspicion() == null) {
-					return task;
+			for (Collection<QueuedTask> row : group.rows()) {
+				for (QueuedTask task : row) {
+					if (!skipSuspects || task.suspicion() == null) {
+						return task;
+					}
 				}
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Notes the task that is assigned next.
+	 */
+	void chosen(QueuedTask task) {
+		if (!task.isSetAside()) {
+			obtain(task.group()).chosen(task);
+		}
 	}
 
 	boolean hasSetAsideTurn() {
@@ -296,7 +308,7 @@ final class TaskGroups {
 	 * Returns the pending tasks that are not in line.
 	 */
 	Stream<QueuedTask> pending() {
-		return Stream.concat(all().flatMap((group) -> group.pending().values().stream()),
+		return Stream.concat(all().flatMap((group) -> group.rows().stream()).flatMap(Collection::stream),
 				all().flatMap((group) -> group.setAside().stream()));
 	}
 
@@ -332,14 +344,14 @@ final class TaskGroups {
 	}
 
 	/**
-	 * Captures what does not follow from the tasks, which is nothing unless groups are
-	 * used.
+	 * Captures what does not follow from the tasks, which is nothing unless groups or
+	 * successors are used.
 	 */
 	List<SnapshotPart> capture() {
 		List<SnapshotPart> parts = new ArrayList<>();
-		if (!this.named.isEmpty() || this.ungrouped.isPaused()) {
-			chunks(all().map((group) -> new GroupEntry(group.name(), group.pausedUntil(), group.lastBlocker())),
-					TaskSnapshot.Groups::new, parts);
+		if (!this.named.isEmpty() || this.ungrouped.isPaused() || this.ungrouped.successorIsNext()) {
+			chunks(all().map((group) -> new GroupEntry(group.name(), group.pausedUntil(), group.lastBlocker(),
+					group.successorIsNext())), TaskSnapshot.Groups::new, parts);
 			chunks(this.turns.stream().map(QueuedGroup::name), (names) -> new GroupTurns(false, names), parts);
 			chunks(this.setAsideTurns.stream().map(QueuedGroup::name), (names) -> new GroupTurns(true, names), parts);
 		}
@@ -360,6 +372,7 @@ final class TaskGroups {
 				this.named.putLast(group.name(), group);
 			}
 			group.lastBlocker(entry.lastBlocker());
+			group.successorIsNext(entry.successorIsNext());
 			setPause(group, entry.pausedUntil());
 		}
 	}

@@ -357,7 +357,7 @@ final class TaskService extends Service {
 		return new QueuedTask(id, id, 0, 0, QueuedTask.Extras.of(request, group, null),
 				Objects.requireNonNull(call.task()), call.key(), null, null, false, null,
 				keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0,
-				context.wallClock());
+				context.wallClock(), false);
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
@@ -594,7 +594,8 @@ final class TaskService extends Service {
 			return new Result.Flag(true);
 		}
 		if (fail.dead()) {
-			this.backlog.add((context.level() >= FeatureLevel.TASK_SURVEYS) ? task.at(context.nextNumber()) : task,
+			this.backlog.add(
+					(context.level() >= FeatureLevel.TASK_SURVEYS) ? task.at(context.nextNumber(), false) : task,
 					context);
 			endWait(task, context);
 		}
@@ -787,6 +788,7 @@ final class TaskService extends Service {
 			if (task != null) {
 				turns.remove();
 				if (consumer != null) {
+					this.backlog.groups().chosen(task);
 					// In this order, a group does not vanish between the two steps.
 					deliver(task.delivered(), request, consumer, context);
 					this.backlog.remove(task, context);
@@ -816,6 +818,7 @@ final class TaskService extends Service {
 			if (task == null || request == null) {
 				return;
 			}
+			groups.chosen(task);
 			this.ahead.add(request,
 					deliver(task.delivered(), request, Objects.requireNonNull(this.consumers.get(request)), context));
 			this.backlog.remove(task, context);
@@ -961,6 +964,8 @@ final class TaskService extends Service {
 		}
 		return switch (query) {
 			case TaskAheadMessages.OpenRecalls _ -> new Result.Number(this.ahead.openRecalls());
+			case TaskGroupMessages.AnyWithdrawn _ ->
+				new Result.Flag(this.running.all().stream().anyMatch(Running::withdrawn));
 			case TaskGroupMessages.Size size -> TaskGroupQueries.size(size, this.backlog, context);
 			case TaskGroupMessages.Largest largest ->
 				TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);

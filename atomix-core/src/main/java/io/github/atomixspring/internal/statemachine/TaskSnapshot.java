@@ -77,8 +77,9 @@ final class TaskSnapshot {
 	 * A group without its tasks.
 	 *
 	 * @param pausedUntil the replicated time at which its pause ends, or zero
+	 * @param successorIsNext whether a successor goes before its other pending tasks
 	 */
-	record GroupEntry(String name, long pausedUntil, int lastBlocker) {
+	record GroupEntry(String name, long pausedUntil, int lastBlocker, boolean successorIsNext) {
 	}
 
 	/**
@@ -129,10 +130,12 @@ final class TaskSnapshot {
 	 * @param trail what its record will need, or null if there is nothing
 	 * @param group its group, or null
 	 * @param retries null unless an operator has retried it
+	 * @param successor true or null, as in {@link QueuedTask#successor()}
 	 */
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
 			@Nullable Request consumer, @OmitIfNull @Nullable Details details, @OmitIfNull @Nullable Trail trail,
-			@OmitIfNull @Nullable String group, @OmitIfNull @Nullable Retries retries) {
+			@OmitIfNull @Nullable String group, @OmitIfNull @Nullable Retries retries,
+			@OmitIfNull @Nullable Boolean successor) {
 
 		static TaskEntry of(QueuedTask task, long token, @Nullable Running assigned, boolean awaited) {
 			Request request = task.request();
@@ -145,7 +148,7 @@ final class TaskSnapshot {
 			return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null,
 					task.content(), token, (assigned != null) ? assigned.consumer() : null,
 					details.equals(Details.NONE) ? null : details, trail.equals(Trail.NONE) ? null : trail,
-					task.group(), task.retries());
+					task.group(), task.retries(), task.successor() ? Boolean.TRUE : null);
 		}
 
 		Details detailsOrNone() {
@@ -163,7 +166,8 @@ final class TaskSnapshot {
 					QueuedTask.Extras.of(this.request, groups.shared(this.group), this.retries), this.content,
 					known.key(), known.delay(), known.failure(), known.dead(), attempt.suspicion(), attempt.dueAt(),
 					attempt.headers(), attempt.place(),
-					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0, trailOrNone().submittedAt());
+					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0, trailOrNone().submittedAt(),
+					this.successor != null);
 		}
 
 		int size() {

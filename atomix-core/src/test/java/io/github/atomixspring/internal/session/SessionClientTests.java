@@ -42,6 +42,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TaskGroupMessages;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.internal.support.StartupDelay;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -1011,6 +1012,18 @@ class SessionClientTests {
 		assertThat(behind).isNotDone();
 		assertThat(this.network.sent(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::independent)
 			.containsExactly(true, false);
+	}
+
+	@Test
+	void checkOfAPrefetchedTaskDoesNotWaitForEarlierCommands() {
+		connect();
+		this.network.drop(ClientFrame.Submit.class);
+		add(1);
+		CompletableFuture<Result> check = this.session.query(
+				new TaskGroupMessages.AnyWithdrawn(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "q")),
+				ReadConsistency.LINEARIZABLE);
+		settle();
+		assertThat(check).isCompletedWithValue(new Result.Flag(false));
 	}
 
 	@Test

@@ -45,7 +45,8 @@ class OrderedTaskServiceTests {
 
 	private static final PrimitiveId QUEUE = PrimitiveId.of(PrimitiveType.TASK_QUEUE, "q");
 
-	private static final int TASKS = 100_000;
+	// One key can fill nine tenths of a queue.
+	private static final int TASKS = 90_000;
 
 	private static final int LONG = 1_000_000;
 

@@ -51,8 +51,9 @@ class TaskExportsTests {
 		Supplier<Stream<QueuedTask>> tasks = () -> {
 			passes.incrementAndGet();
 			return IntStream.rangeClosed(1, 50)
-				.mapToObj((id) -> new TaskSnapshot.TaskEntry(id, id, 0, null, LARGE, 0, null, null, null, null, null)
-					.toTask(new TaskGroups()));
+				.mapToObj((
+						id) -> new TaskSnapshot.TaskEntry(id, id, 0, null, LARGE, 0, null, null, null, null, null, null)
+							.toTask(new TaskGroups()));
 		};
 		TaskExports exports = new TaskExports();
 		Cursor cursor = null;

@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -85,6 +87,9 @@ class TaskGroupModelTests {
 
 	/** Since when each group has a task that may run, and has not been served. */
 	private final Map<String, Long> waitingSince = new TreeMap<>();
+
+	/** The groups in which a successor has had to let another task go first. */
+	private final Set<String> successorIsNext = new TreeSet<>();
 
 	private long clock;
 
@@ -244,6 +249,7 @@ class TaskGroupModelTests {
 		switch (choice) {
 			case 0 -> {
 				task.since = this.clock;
+				task.successor = false;
 				end(task, new TaskMessages.Settle(QUEUE, task.token, false), State.PENDING);
 			}
 			case 1 -> end(task, new TaskMessages.Fail(QUEUE, task.token, false, DELAY, failure), State.DELAYED);
@@ -274,7 +280,7 @@ class TaskGroupModelTests {
 			long since = this.waitingSince.remove(task.group);
 			assertThat(this.waitingSince).as("The turns of the groups")
 				.allSatisfy((group, other) -> assertThat(other).isGreaterThanOrEqualTo(since));
-			assertThat(inTurn(task.group)).as("The order in a group").allMatch((other) -> other.since >= task.since);
+			assertOrderInGroup(task);
 			this.contestedTurns += this.waitingSince.isEmpty() ? 0 : 1;
 		}
 		task.state = State.RUNNING;
@@ -283,7 +289,22 @@ class TaskGroupModelTests {
 		refresh();
 	}
 
+	private void assertOrderInGroup(Entry task) {
+		List<Entry> waiting = inTurn(task.group);
+		assertThat(waiting).as("The order in a row")
+			.allMatch((other) -> other.successor != task.successor || other.since >= task.since);
+		boolean contested = waiting.stream().anyMatch((other) -> other.successor != task.successor);
+		boolean successorIsNext = this.successorIsNext.remove(task.group);
+		if (contested) {
+			assertThat(task.successor).as("The turn of the successors").isEqualTo(successorIsNext);
+			if (!task.successor) {
+				this.successorIsNext.add(task.group);
+			}
+		}
+	}
+
 	private void refresh() {
+		this.successorIsNext.removeIf((group) -> !group.isEmpty() && !exists(group));
 		for (String group : GROUPS) {
 			if (inTurn(group).isEmpty()) {
 				this.waitingSince.remove(group);
@@ -368,6 +389,7 @@ class TaskGroupModelTests {
 	private void makePending(Entry task) {
 		task.state = State.PENDING;
 		task.since = this.clock;
+		task.successor = false;
 		if (!this.arrivals.contains(task)) {
 			this.arrivals.add(task);
 		}
@@ -394,7 +416,10 @@ class TaskGroupModelTests {
 		refresh();
 		this.arrivals.remove(task);
 		if (first) {
-			firstOf(task.line).ifPresent((next) -> next.since = this.clock);
+			firstOf(task.line).ifPresent((next) -> {
+				next.since = this.clock;
+				next.successor = true;
+			});
 		}
 		refresh();
 	}
@@ -440,6 +465,8 @@ class TaskGroupModelTests {
 		private boolean withdrawn;
 
 		private boolean setAside;
+
+		private boolean successor;
 
 		private long since;
 

@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -85,7 +86,7 @@ class TaskGroupTests {
 	@ParameterizedTest
 	@CsvSource({ "9, completed, a", "10, completed, b", "10, withdrawn, b", "10, replaced, b", "10, deleted, b",
 			"10, withdrawnWhileRunning, b", "10, deletedWhenDead, b" })
-	void nextTaskOfAKeyJoinsTheEndFromLevel10On(int level, String ending, String next) {
+	void nextTaskOfAKeyLetsAnotherOneGoFirstFromLevel10On(int level, String ending, String next) {
 		startAt(level);
 		long first = ((Receipt) send(keyed("first", null, "a").toCommand(QUEUE))).number();
 		submit(null, "a");
@@ -110,6 +111,24 @@ class TaskGroupTests {
 		}
 		send(new DeliveryMessages.Consume(QUEUE, 2, "", 1));
 		assertThat(next().assignment().attributes().orderingKey()).isEqualTo(next);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void keysAndABacklogGetEveryOtherTurn(boolean restart) {
+		forward(calls(6, (i) -> call(null, (i % 2 == 0) ? "a" : "b")));
+		forward(calls(100, (_) -> call(null, null)));
+		consume(1, 0);
+		StringBuilder order = new StringBuilder();
+		while (order.length() < 12) {
+			Assigned task = next();
+			order.append(Objects.requireNonNullElse(task.assignment().attributes().orderingKey(), "-"));
+			if (restart) {
+				this.log.restart();
+			}
+			complete(task);
+		}
+		assertThat(order).hasToString("aba-b-a-b---");
 	}
 
 	@ParameterizedTest
