@@ -83,7 +83,6 @@ class RestoreAtStartIntegrationTests {
 	}
 
 	@Test
-	@Tag("smoke")
 	void memberServesTheBackupOnceMostVotersHaveJoined() throws IOException {
 		try (TestCluster cluster = TestCluster.of(3)) {
 			Path file = put(cluster, "n2");

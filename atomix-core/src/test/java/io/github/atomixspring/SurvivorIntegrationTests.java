@@ -89,7 +89,6 @@ class SurvivorIntegrationTests {
 	}
 
 	@Test
-	@Tag("smoke")
 	void unusableDirectoriesAreRefusedAndLeftoversOfAKillAreNot() throws IOException {
 		try (Replicas replicas = new Replicas("shop", this.directory, 3)) {
 			AtomixReplica old = replicas.start("n1", "n1");

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,6 +77,7 @@ class EarlyReturnTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void triesAfterDelayedReleasesAreNeverRefusedAndWouldBeWithoutTheQuestion() throws Exception {
 		int refusedAtFirst = 0;
 		int pairs = Iterations.of(100_000);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +40,9 @@ class SimulationTests {
 	@Test
 	@Tag("smoke")
 	void aFewSeedsKeepThePromises() {
-		List<Simulation.Outcome> outcomes = LongStream.rangeClosed(1, QUICK_SEEDS).mapToObj(Simulation::run).toList();
+		List<Simulation.Outcome> outcomes = LongStream.rangeClosed(1, Math.max(1, Iterations.of(QUICK_SEEDS)))
+			.mapToObj(Simulation::run)
+			.toList();
 		assertThat(outcomes).allMatch((outcome) -> outcome.answers() > 0);
 	}
 

@@ -33,6 +33,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +60,7 @@ class EngineIntegrationTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void commandsTakeEffectOnceFromAllNodesWhileTheLeaderChanges() throws Exception {
 		try (TestCluster cluster = TestCluster.builder(3).factory(TestMembers::withEngine).build().start();
 				SessionClient client = new SessionClient(config("client"),

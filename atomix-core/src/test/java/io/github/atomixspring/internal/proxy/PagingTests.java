@@ -43,6 +43,7 @@ import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.map.TreeOptions;
 import io.github.atomixspring.primitive.ReadConsistency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +116,7 @@ class PagingTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void multimap() {
 		DistributedMultimap<String, String> multimap = Collections.createMultimap(this.session, "m",
 				MultimapOptions.of(Codecs.strings(), Codecs.strings()), NOTHING);
@@ -124,6 +126,7 @@ class PagingTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void tree() {
 		DistributedTree<String> tree = Maps.createTree(this.session, "t", TreeOptions.of(Codecs.strings()), NOTHING);
 		tree.create("/a", null);

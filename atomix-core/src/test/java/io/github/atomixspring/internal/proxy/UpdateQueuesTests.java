@@ -253,6 +253,7 @@ class UpdateQueuesTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void longQueueDoesNotGrowTheStack() {
 		DistributedMap<String, Long> map = map(this.session.withCallbackExecutor(Runnable::run));
 		map.put("k", 1L);

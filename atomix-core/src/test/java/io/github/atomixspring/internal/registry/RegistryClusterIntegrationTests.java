@@ -85,6 +85,7 @@ class RegistryClusterIntegrationTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void theLastNodeLeavesNothingBehindAndTheNextNeedNotWait() {
 		this.fleet.registry.answersToLose.set(1);
 		AtomixReplica node = this.fleet.start("eonly");

@@ -58,6 +58,7 @@ import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -68,6 +69,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * must not grow with the changes times their recipients. A new type of primitive does not
  * compile until it lists its bulk operations here.
  */
+@Tag("full-length")
 class BulkOperationsTests {
 
 	private static final long SEED = 7;

@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,6 +136,7 @@ class EventFanoutTests {
 
 	@ParameterizedTest(name = "level {0}, {1} listeners")
 	@CsvSource({ "7, 200", "7, 25", "6, 50" })
+	@Tag("full-length")
 	void grantsLostLocksTasksAndLeadersAreKeptAndFollowTheResync(int level, int listeners) {
 		Crowd crowd = new Crowd(level, listeners);
 		long session = first(crowd);
@@ -174,6 +176,7 @@ class EventFanoutTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void entryOfAnEarlierLevelKeepsItsStateButNotAllOfItsEvents() {
 		Crowd crowd = new Crowd(FeatureLevel.BOUNDED_EVENTS - 1, 30);
 		crowd.write(Crowd.putAll(MAP, 45_000, 0));
@@ -203,6 +206,7 @@ class EventFanoutTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void electionWhoseCandidatesExpireTogetherSendsItsLatestStateAfterAnEviction() {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, ELECTION);
 		crowd.append(IntStream.range(0, 700)

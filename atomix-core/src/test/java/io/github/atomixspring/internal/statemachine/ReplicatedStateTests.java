@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -104,7 +105,7 @@ class ReplicatedStateTests {
 
 	@Test
 	void sameLogMakesTheSameState() {
-		StateLog log = randomLog(31, 20_000);
+		StateLog log = randomLog(31, Iterations.of(20_000));
 		ReplicatedState replayed = new ReplicatedState();
 		log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(log.digest());

@@ -39,6 +39,7 @@ import io.github.atomixspring.spring.testing.OneMember;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +77,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the proxies of beans that Spring needs before they are initialized.
  */
+@Tag("full-length")
 class CircularReferencesTests {
 
 	private static final String BOTH = "transaction lock";
@@ -132,6 +134,7 @@ class CircularReferencesTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void scheduledAndAsyncMethodsKeepTheirGuards() {
 		application(Background.class).run((context) -> {
 			await().until(() -> calls.contains(BOTH));
