@@ -144,13 +144,16 @@ class MillionNamesIntegrationTests {
 			for (int timer = 0; timer < RateSlots.SLOTS; timer++) {
 				slots = slots.plus(50, timer, 50);
 			}
-			Map<Long, byte[]> entries = new HashMap<>();
-			for (long i = 0; i < 40_000; i++) {
-				entries.put(Long.MIN_VALUE + i, slots.encode());
+			// The small heap has no room for the copies of one large write.
+			for (long from = 0; from < 40_000; from += 1_000) {
+				Map<Long, byte[]> entries = new HashMap<>();
+				for (long i = from; i < from + 1_000; i++) {
+					entries.put(Long.MIN_VALUE + i, slots.encode());
+				}
+				map.putAll(entries, Duration.ofHours(1));
+				map.putAll(entries, Duration.ofHours(1));
 			}
-			map.putAll(entries, Duration.ofHours(1));
-			map.putAll(entries, Duration.ofHours(1));
-			return entries.size();
+			return map.size();
 		}
 
 		// By what their removal frees, since the log that is in memory grows with them.
