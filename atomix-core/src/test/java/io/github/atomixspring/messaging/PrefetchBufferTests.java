@@ -22,10 +22,10 @@ import java.util.List;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.TaskDelivery;
-import io.github.atomixspring.internal.proxy.FakeCluster;
-import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.protocol.TaskGroupMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.Registration;
