@@ -78,7 +78,10 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 
 	CompletableFuture<Long> empty(String group) {
 		Command cancellation = new TaskGroupMessages.CancelAll(this.queue, Subset.ofGroup(check(group)));
-		return answer(cancelRows(group).thenCompose((_) -> submitAndRecall(group, cancellation)),
+		CompletableFuture<Result> canceled = cancelRows(group).thenCompose((_) -> submitAndRecall(group, cancellation));
+		// The tasks without a group include those with only an ordering key.
+		return answer(canceled.thenCompose(
+				(removed) -> WithdrawalCheck.afterEarlierAnswers(this.session, this.queue).thenApply((_) -> removed)),
 				(removed) -> ((Result.Number) removed).value());
 	}
 

@@ -49,8 +49,8 @@ final class WithdrawalCheck {
 	}
 
 	/**
-	 * Returns whether the queue has no withdrawn task at any consumer. It may wait for
-	 * the cluster.
+	 * Returns whether no consumer has a withdrawn task with only an ordering key. It may
+	 * wait for the cluster.
 	 */
 	boolean isNoneWithdrawn() {
 		long now = this.session.scheduler().nanoTime();
@@ -65,8 +65,8 @@ final class WithdrawalCheck {
 	}
 
 	/**
-	 * Returns a future that completes when no consumer can begin a withdrawn task on the
-	 * strength of an answer from before this call.
+	 * Returns a future that completes when the answers from before this call have
+	 * expired, or no longer matter.
 	 */
 	static CompletableFuture<Void> afterEarlierAnswers(PrimitiveSession session, PrimitiveId queue) {
 		CompletableFuture<Void> over = session.scheduler().delay(VALIDITY.toNanos());

@@ -121,6 +121,17 @@ class PrefetchBufferTests {
 	}
 
 	@Test
+	void canceledTaskWithAKeyDoesNotSlowDownThoseWithOrderingKeys() {
+		this.other.submit("a");
+		this.other.inOrder("b").submit("b");
+		this.other.submit("c", TaskOptions.now().withKey("c"));
+		this.other.cancel("c");
+		this.begun.getFirst().complete();
+		assertThat(this.begun).extracting(Task::value).containsExactly("a", "b");
+		assertThat(this.session.submitted()).noneMatch(TaskMessages.Begin.class::isInstance);
+	}
+
+	@Test
 	void canceledTaskDoesNotBegin() {
 		this.other.submit("a");
 		this.other.submit("b", TaskOptions.now().withKey("b"));

@@ -293,7 +293,8 @@ public final class TaskGroupMessages {
 	}
 
 	/**
-	 * Asks whether any assigned task is withdrawn. Answers {@link Result.Flag}.
+	 * Asks whether an assigned task is withdrawn that has an ordering key, and neither a
+	 * key nor a group. Answers {@link Result.Flag}.
 	 */
 	@Kind(391)
 	public record AnyWithdrawn(PrimitiveId target) implements Query {

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The {@linkplain QueuedTask#successor() successors} of ordering keys and the other
  * pending tasks alternate. In one row, either a long line would hold up all later tasks,
- * or each task of a line would wait for the whole backlog again.
+ * or each task of a line would wait for the whole backlog again. A task that would pass
+ * an earlier one this way is no successor, and joins the end of the others.
  */
 final class QueuedGroup {
 
@@ -123,6 +124,20 @@ final class QueuedGroup {
 	 */
 	void chosen(QueuedTask task) {
 		this.successorIsNext = !task.successor() && !this.successors.isEmpty();
+	}
+
+	/**
+	 * Lets a task that has not been worked on keep the turn of its row.
+	 */
+	void givenBack(QueuedTask task) {
+		this.successorIsNext = task.successor();
+	}
+
+	/**
+	 * Returns whether all pending tasks that are no successors came after a number.
+	 */
+	boolean othersFollow(long number) {
+		return this.others.isEmpty() || this.others.firstKey() > number;
 	}
 
 	boolean successorIsNext() {

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param blocker what it was {@linkplain SetAsideTasks set aside} for, or zero. An int
  * would make every task larger
  * @param submittedAt when it was created by the leader's wall clock, or zero
- * @param successor whether it got its position when it took over its ordering key
+ * @param successor whether it has taken over its ordering key, and has a turn of its own
  */
 record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Extras extras, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
@@ -92,6 +92,10 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 
 	@Nullable String orderingKey() {
 		return (this.place != null) ? this.place.key() : null;
+	}
+
+	boolean isOnlyOrdered() {
+		return this.place != null && this.key == null && group() == null;
 	}
 
 	boolean isInLine() {

@@ -147,12 +147,12 @@ final class TaskBacklog {
 
 	/**
 	 * Passes on the ordering key of a task that will not come back. The next task joins
-	 * the end of its group's successors, so that keys take turns.
+	 * the end of a row of its group, so that keys take turns.
 	 */
 	void releaseKey(QueuedTask task, Context context) {
 		this.exports.remove(task);
 		QueuedTask next = this.lines.release(task, (waiting) -> (context.level() >= FeatureLevel.TASK_GROUPS)
-				? waiting.at(context.nextNumber(), true) : waiting);
+				? waiting.at(context.nextNumber(), this.groups.succeeds(waiting)) : waiting);
 		if (next != null) {
 			this.groups.promote(next);
 			index(next);

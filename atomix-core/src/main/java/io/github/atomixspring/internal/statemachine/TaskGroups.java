@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.TreeSet;
@@ -229,6 +230,17 @@ final class TaskGroups {
 		if (!task.isSetAside()) {
 			obtain(task.group()).chosen(task);
 		}
+	}
+
+	void givenBack(QueuedTask task) {
+		obtain(task.group()).givenBack(task);
+	}
+
+	/**
+	 * Returns whether a task that gets its ordering key becomes a successor.
+	 */
+	boolean succeeds(QueuedTask task) {
+		return obtain(task.group()).othersFollow(Objects.requireNonNull(task.place()).number());
 	}
 
 	boolean hasSetAsideTurn() {

@@ -627,6 +627,9 @@ final class TaskService extends Service {
 		QueuedTask task = count.apply(running(token).task().withBlocker(0));
 		if (takeBack(token, task, context)) {
 			this.backlog.add((delay > 0) ? task.delayed(delay(delay, dueAt, session, context)) : task, context);
+			if (delay <= 0) {
+				this.backlog.groups().givenBack(task);
+			}
 		}
 		return new Result.Flag(true);
 	}
@@ -964,8 +967,8 @@ final class TaskService extends Service {
 		}
 		return switch (query) {
 			case TaskAheadMessages.OpenRecalls _ -> new Result.Number(this.ahead.openRecalls());
-			case TaskGroupMessages.AnyWithdrawn _ ->
-				new Result.Flag(this.running.all().stream().anyMatch(Running::withdrawn));
+			case TaskGroupMessages.AnyWithdrawn _ -> new Result.Flag(
+					this.running.all().stream().anyMatch((each) -> each.withdrawn() && each.task().isOnlyOrdered()));
 			case TaskGroupMessages.Size size -> TaskGroupQueries.size(size, this.backlog, context);
 			case TaskGroupMessages.Largest largest ->
 				TaskGroupQueries.largest(largest, this.backlog, this.running.tasks(), context);

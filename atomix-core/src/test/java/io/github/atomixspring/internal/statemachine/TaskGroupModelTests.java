@@ -91,6 +91,8 @@ class TaskGroupModelTests {
 	/** The groups in which a successor has had to let another task go first. */
 	private final Set<String> successorIsNext = new TreeSet<>();
 
+	private long positions;
+
 	private long clock;
 
 	private int contestedTurns;
@@ -249,18 +251,31 @@ class TaskGroupModelTests {
 		switch (choice) {
 			case 0 -> {
 				task.since = this.clock;
+				task.position = ++this.positions;
 				task.successor = false;
 				end(task, new TaskMessages.Settle(QUEUE, task.token, false), State.PENDING);
 			}
 			case 1 -> end(task, new TaskMessages.Fail(QUEUE, task.token, false, DELAY, failure), State.DELAYED);
 			case 2 -> end(task, new TaskMessages.Fail(QUEUE, task.token, true, 0, failure), State.DEAD);
-			case 3 -> end(task, new TaskMessages.Postpone(QUEUE, task.token, 0, 0), State.PENDING);
+			case 3 -> {
+				end(task, new TaskMessages.Postpone(QUEUE, task.token, 0, 0), State.PENDING);
+				keepTurn(task);
+			}
 			case 4 ->
 				end(task, new TaskMessages.SetAside(QUEUE, task.token, DELAY, 1, this.random.nextInt(1, 4), false),
 						State.DELAYED);
 			default -> {
 				send(new TaskMessages.Settle(QUEUE, task.token, true));
 				remove(task);
+			}
+		}
+	}
+
+	private void keepTurn(Entry task) {
+		if (!task.withdrawn) {
+			this.successorIsNext.remove(task.group);
+			if (task.successor) {
+				this.successorIsNext.add(task.group);
 			}
 		}
 	}
@@ -389,8 +404,10 @@ class TaskGroupModelTests {
 	private void makePending(Entry task) {
 		task.state = State.PENDING;
 		task.since = this.clock;
+		task.position = ++this.positions;
 		task.successor = false;
 		if (!this.arrivals.contains(task)) {
+			task.arrival = task.position;
 			this.arrivals.add(task);
 		}
 	}
@@ -418,7 +435,11 @@ class TaskGroupModelTests {
 		if (first) {
 			firstOf(task.line).ifPresent((next) -> {
 				next.since = this.clock;
-				next.successor = true;
+				next.successor = where((other) -> other != next && other.group.equals(next.group)
+						&& other.state == State.PENDING && isFirst(other) && !other.setAside && !other.successor
+						&& other.position < next.arrival)
+					.isEmpty();
+				next.position = ++this.positions;
 			});
 		}
 		refresh();
@@ -467,6 +488,10 @@ class TaskGroupModelTests {
 		private boolean setAside;
 
 		private boolean successor;
+
+		private long position;
+
+		private long arrival;
 
 		private long since;
 

@@ -116,7 +116,7 @@ class TaskGroupTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void keysAndABacklogGetEveryOtherTurn(boolean restart) {
-		forward(calls(6, (i) -> call(null, (i % 2 == 0) ? "a" : "b")));
+		forward(calls(6, (i) -> call(null, (i < 3) ? "a" : "b")));
 		forward(calls(100, (_) -> call(null, null)));
 		consume(1, 0);
 		StringBuilder order = new StringBuilder();
@@ -129,6 +129,30 @@ class TaskGroupTests {
 			complete(task);
 		}
 		assertThat(order).hasToString("aba-b-a-b---");
+	}
+
+	@Test
+	void nextTaskOfAKeyDoesNotPassAnEarlierBacklog() {
+		submit(null, "a");
+		forward(calls(3, (_) -> call(null, null)));
+		submit(null, "a");
+		consume(1, 0);
+		IntStream.range(0, 4).forEach((_) -> complete(next()));
+		assertThat(next().assignment().attributes().orderingKey()).isEqualTo("a");
+	}
+
+	@Test
+	void taskThatALimitRejectsKeepsItsTurn() {
+		forward(calls(3, (_) -> call(null, "a")));
+		forward(calls(3, (_) -> call(null, null)));
+		consume(1, 0);
+		for (int i = 0; i < 6; i++) {
+			Assigned rejected = next();
+			send(new TaskMessages.Postpone(QUEUE, rejected.assignment().token(), 0, 0));
+			Assigned again = next();
+			assertThat(again.assignment().id()).isEqualTo(rejected.assignment().id());
+			complete(again);
+		}
 	}
 
 	@ParameterizedTest
