@@ -41,6 +41,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.SessionConfigs;
 import io.github.atomixspring.testing.VirtualTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,7 @@ class CallLimitTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "put", "get", "merge" })
+	@Tag("full-length")
 	void callsAreLimitedAndMakeRoomWhenTheyEnd(String method) {
 		AsyncDistributedMap<String, String> map = map(connect(this.config));
 		Supplier<CompletableFuture<?>> call = () -> switch (method) {
