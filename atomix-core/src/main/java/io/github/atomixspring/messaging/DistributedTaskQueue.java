@@ -129,8 +129,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Returns a submitter whose tasks run one at a time and in the order of their
-	 * submission, across all instances. Ordering keys take turns, and a task that has
-	 * waited for its key alternates with a later backlog.
+	 * submission, across all instances. Ordering keys take turns with each other and with
+	 * the other tasks, so a busy key holds up none of them.
 	 * <ul>
 	 * <li>A task holds its ordering key through retries and crashes. <b>A dead task holds
 	 * it until it is retried or deleted</b>, which {@link TaskQueueStatus#blockedKeys()}

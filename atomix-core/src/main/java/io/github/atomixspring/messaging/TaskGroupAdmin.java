@@ -80,9 +80,11 @@ record TaskGroupAdmin(PrimitiveSession session, PrimitiveId queue) {
 		Command cancellation = new TaskGroupMessages.CancelAll(this.queue, Subset.ofGroup(check(group)));
 		CompletableFuture<Result> canceled = cancelRows(group).thenCompose((_) -> submitAndRecall(group, cancellation));
 		// The tasks without a group include those with only an ordering key.
-		return answer(canceled.thenCompose(
-				(removed) -> WithdrawalCheck.afterEarlierAnswers(this.session, this.queue).thenApply((_) -> removed)),
-				(removed) -> ((Result.Number) removed).value());
+		if (TaskGroupMessages.UNGROUPED.equals(group)) {
+			canceled = canceled.thenCompose((removed) -> WithdrawalCheck.afterEarlierAnswers(this.session, this.queue)
+				.thenApply((_) -> removed));
+		}
+		return answer(canceled, (removed) -> ((Result.Number) removed).value());
 	}
 
 	// Only the tasks without a group are taken ahead.
