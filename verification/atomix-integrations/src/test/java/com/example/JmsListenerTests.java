@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -90,7 +89,10 @@ class JmsListenerTests {
 						.forEach((order) -> new JmsTemplate(connections).convertAndSend("orders", order));
 					// By default, both brokers have given up by then.
 					await().atMost(ShopDatabase.TIMEOUT)
-						.until(() -> Collections.frequency(bookings.attempts("jms"), "1") > 10);
+						.untilAsserted(() -> assertThat(bookings.attempts("jms"))
+							.as("Attempts, with %s booked", bookings.booked("jms"))
+							.filteredOn("1"::equals)
+							.hasSizeGreaterThan(10));
 					database.start();
 					await().atMost(ShopDatabase.TIMEOUT)
 						.untilAsserted(() -> assertThat(bookings.booked("jms")).containsOnly("1", "2", "3"));

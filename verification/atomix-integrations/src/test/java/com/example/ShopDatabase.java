@@ -40,6 +40,8 @@ final class ShopDatabase implements AutoCloseable {
 
 	static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+	private static final Duration LEASE = Duration.ofSeconds(3);
+
 	private final String name = "mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
 	private final int port = FreePorts.find();
@@ -59,7 +61,8 @@ final class ShopDatabase implements AutoCloseable {
 		return new ApplicationContextRunner().withUserConfiguration(Shop.class)
 			.withPropertyValues("spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + this.port + "/" + this.name,
 					"spring.datasource.username=sa", "atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
-					"atomix.registry.host=127.0.0.1", "atomix.registry.lease=3s", "atomix.registry.startup-timeout=2m");
+					"atomix.registry.host=127.0.0.1", "atomix.registry.lease=" + LEASE,
+					"atomix.registry.startup-timeout=2m");
 	}
 
 	/**
@@ -67,7 +70,9 @@ final class ShopDatabase implements AutoCloseable {
 	 */
 	void fail(Bookings bookings) {
 		this.server.stop();
-		await().atMost(TIMEOUT)
+		// On a busy machine, a call can also fail while the lease lasts.
+		await().during(LEASE)
+			.atMost(TIMEOUT)
 			.until(() -> catchThrowable(() -> bookings.bookLocked("probe", "1")) instanceof UnavailableException);
 	}
 

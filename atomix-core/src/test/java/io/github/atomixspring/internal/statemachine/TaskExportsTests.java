@@ -50,10 +50,7 @@ class TaskExportsTests {
 		AtomicInteger passes = new AtomicInteger();
 		Supplier<Stream<QueuedTask>> tasks = () -> {
 			passes.incrementAndGet();
-			return IntStream.rangeClosed(1, 50)
-				.mapToObj((
-						id) -> new TaskSnapshot.TaskEntry(id, id, 0, null, LARGE, 0, null, null, null, null, null, null)
-							.toTask(new TaskGroups()));
+			return IntStream.rangeClosed(1, 50).mapToObj(TaskExportsTests::largeTask);
 		};
 		TaskExports exports = new TaskExports();
 		Cursor cursor = null;
@@ -87,6 +84,11 @@ class TaskExportsTests {
 				.extracting((task) -> task.call().key(), WholeTask::deliveries, WholeTask::dead)
 				.containsExactly(tuple("dead", 1, true), tuple("running", 1, false));
 		}
+	}
+
+	private static QueuedTask largeTask(int id) {
+		return new TaskSnapshot.TaskEntry(id, id, 0, null, LARGE, 0, null, null, null, null, null, null)
+			.toTask(new TaskGroups());
 	}
 
 }
